@@ -23,7 +23,7 @@ it('explains one step with its note and the states', async () => {
   expect(out).toMatch(/^5\. 100 ms: alice times out/);
   expect(out).toMatch(/she retries\.\n[^]*the response was lost[^]*- shop \(server\) /);
   expect(out).not.toMatch(/[{}]/);
-  expect(out).toContain('Chapter note: faultline notes ch8/unreliable-networks#lost-reply');
+  expect(out).toContain('Chapter note: faultline notes ch8/unreliable-networks#unknown-outcome');
 });
 
 it.each([

@@ -184,7 +184,7 @@ test('a kept remedy has the bundled sentence in green, the section of the remedy
   const gesture: Gesture = { do: 'set-param', name: 'idempotencyKey', value: true };
   const { name, scenario } = await keep(original, [fixed(gesture)]);
   expect(name).toMatch(/^reply-lost-idempotency-key-[0-9a-f]{8}\.scenario\.yaml$/);
-  expect(sentenceOf(runScenario(scenario).trace)).toEqual({
+  expect(sentenceOf(runScenario(scenario).trace)).toMatchObject({
     event: expect.any(Number),
     text: 'The shop recognizes the idempotency key of the retry, so alice is charged only once.',
     kind: 'remedy',

@@ -6,6 +6,7 @@ import type { WhatIfStep } from '../../src/host/scenario/what-if/what-if';
 import { nextStep, rebase } from '../../src/host/scenario/what-if/what-if-edits';
 import { MODELS } from '../../src/models/registry';
 import { bundledRemedyOf } from '../../src/scenario/bundled-remedy';
+import { bundledSentence } from '../../src/scenario/bundled-verdict';
 import { openDraft } from '../../src/scenario/edit/draft';
 import type { Draft } from '../../src/scenario/edit/draft';
 import type { Gesture } from '../../src/scenario/edit/gesture';
@@ -144,8 +145,12 @@ test('no what-if or trial seed of a bundled scenario shows a sentence of its ori
     expect(shownSentences(), path).toContain(title);
     // This change keeps the events, so every note still finds its event.
     await change({ do: 'set-until', atUs: world.untilUs + 1 });
-    // A bundled remedy is recognized by its input, whatever its length.
-    expect(shownSentences(), path).toEqual(bundledRemedyOf(world)?.title === title ? [title, verdict!.text] : []);
+    // A bundled scenario is recognized by its input, whatever its length.
+    expect(shownSentences(), path).toEqual(
+      [bundledRemedyOf(world)?.title, bundledSentence(world, scenario.run!.trace)?.text].filter((each) =>
+        sentences.includes(each),
+      ),
+    );
     await setSteps([]);
     scenario.trySeed(world.seed + 1);
     await scenario.settled();

@@ -31,7 +31,12 @@ function factsOf(id: string, opened: Opened): string {
   const { trace, expectations } = runScenario(scenario);
   const results = matches(trace, { kind: 'return' }).map((event) => {
     const { f, status, result } = trace.detail(event) as EventDetails['return'];
-    return { client: nodeOf(trace, event), f, status, result };
+    return {
+      client: nodeOf(trace, event),
+      f,
+      status,
+      result: scenario.world.model.operations[f]?.returnsDiagnostic ?? result,
+    };
   });
   return JSON.stringify([
     matches(trace, { kind: 'invoke' }).length,

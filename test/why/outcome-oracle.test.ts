@@ -78,7 +78,8 @@ function truthOf(scenario: Scenario, untilUs: number): Truth {
     if (kind === KIND.violation) violated.push(labelOf(trace, i));
     if (kind === KIND.return) {
       const { f, status, result } = trace.detail(i) as EventDetails['return'];
-      responses.push(JSON.stringify([node, f, status, result]));
+      const isDiagnostic = scenario.world.model.operations[f]?.returnsDiagnostic;
+      responses.push(JSON.stringify([node, f, status, isDiagnostic ? null : result]));
       if (status === 'ok') successes.push(node);
     }
     const role = kind === KIND.state ? (trace.detail(i) as EventDetails['state']).role : undefined;

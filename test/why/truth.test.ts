@@ -265,7 +265,9 @@ test('the remaining leaders of multi-leader replication are no new leaders', asy
 
 test('a result that the captions omit has the words of its label, and follows the violation', async () => {
   const { text } = await change('lamport-name-claims', param('clock', 'wall'));
-  expect(text).toMatch(/^Still a violation: .* bob’s post now returns timestamp 0 \S+ instead of timestamp 1\.$/);
+  expect(text).toMatch(
+    /^Still a violation: .* bob’s post now returns timestamp 0 \S+ instead of timestamp 1, and 2 more/,
+  );
 });
 
 test('a list of one value differs from that value', async () => {

@@ -124,7 +124,7 @@ test('a fault of the scenario that does not occur is named for Why, and the user
 
 test('a run that reaches a limit says so, and claims no result', async () => {
   const { draft, run } = await openBundled('raft-election');
-  const limited = openDraft(`${draft.text}limits: { events: 100 }\n`, draft.models, draft.files) as { draft: Draft };
-  const { bar } = await apply({ draft: limited.draft, run }, crash('s5', 1));
+  const limited = openDraft(`${draft.text}\nlimits: { events: 100 }\n`, draft.models, draft.files) as { draft: Draft };
+  const { bar } = await apply({ draft: limited.draft, run }, () => ({ do: 'set-until', atUs: 5_000_000 }));
   expect(bar).toMatchObject({ kind: 'neutral', text: 'The run stops at its limit, so it has no result.' });
 });

@@ -10,6 +10,7 @@ import type { Pair } from '../../base/pair';
 import { CHANGE } from '../../trace/compare/compare';
 import type { RunComparison } from '../../trace/compare/compare';
 import { sentenceOf } from '../../trace/lesson';
+import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { writtenVerdict } from '../../why/property';
 import { outcomeWithTrace } from '../scenario/run/outcomes';
@@ -70,7 +71,7 @@ function readOnlyCopy(run: LiveRun): LiveRun {
   return { ...run, number, info, ghost: undefined };
 }
 
-/** Returns the trace of one side. Without a written verdict, its sentence is a violation, a remedy or its outcome. */
+/** Returns the trace of one side. Its sentence is its verdict. */
 async function pairedTrace(run: LiveRun, original: LiveRun | undefined, cancellation: Cancellation): Promise<Trace> {
   const { scenario, trace } = run;
   if (writtenVerdict(scenario!, trace) !== undefined) return trace;

@@ -106,6 +106,8 @@ interface OperationSpec {
   readonly args: ParamSpecs;
   /** A read that passes `rows` to `ctx.return`, so that later operations of the workload can depend on it. */
   readonly returnsRows?: true;
+  /** Set if a successful result only describes the run, such as its slowest node. A what-if does not compare it. */
+  readonly returnsDiagnostic?: true;
 }
 
 /** An argument of a Byzantine behaviour: one of the choices for each of some nodes, or a list of nodes. */

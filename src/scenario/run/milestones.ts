@@ -103,7 +103,7 @@ export function* continuedMilestones(scenario: Scenario): Generator<void, Milest
   };
 }
 
-export function milestonesOf({ nodes, untilUs, workload }: WorldSpec, trace: Trace): Milestones {
+export function milestonesOf({ model, nodes, untilUs, workload }: WorldSpec, trace: Trace): Milestones {
   const roles: RoleChange[] = [];
   const currentRoles = new Map<string, string | undefined>();
   const [decisions, violations] = [new Map<string, Milestone>(), new Map<string, Milestone>()];
@@ -129,6 +129,7 @@ export function milestonesOf({ nodes, untilUs, workload }: WorldSpec, trace: Tra
   }
   return {
     operations: operationsOf(
+      model,
       trace,
       workload.filter(({ readPlus }) => readPlus),
     ),
@@ -146,7 +147,7 @@ export function milestonesOf({ nodes, untilUs, workload }: WorldSpec, trace: Tra
 }
 
 /** `computed` are the items of the workload that have an argument from a read. */
-function operationsOf(trace: Trace, computed: WorldSpec['workload']): Operation[] {
+function operationsOf(model: WorldSpec['model'], trace: Trace, computed: WorldSpec['workload']): Operation[] {
   const operations: Operation[] = [];
   const open = new Map<number, Operation>();
   /** The lanes that have sent a message since their last response. */
@@ -176,7 +177,8 @@ function operationsOf(trace: Trace, computed: WorldSpec['workload']): Operation[
       open.set(op, operations.at(-1)!);
       latest.set(node[i]!, { operation: operations.at(-1)! });
     } else if (kind[i] === KIND.return) {
-      const { op, status, result } = trace.detail(i) as EventDetails['return'];
+      const { op, f, status, result: returned } = trace.detail(i) as EventDetails['return'];
+      const result = status === 'ok' && model.operations[f]?.returnsDiagnostic ? undefined : returned;
       const operation = open.get(op);
       open.delete(op);
       const isLocal = !requesting.delete(node[i]!);

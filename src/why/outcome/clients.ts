@@ -110,9 +110,9 @@ export function differencesOf({ before, after }: Pair): DifferenceKind[] {
   if (before.status !== after.status) return [after.status];
   if (before.request !== after.request && before.signature !== after.signature) return ['request'];
   const time = timeDifference(before, after);
-  // A value that both the caption and the arrow omit is a detail of the model.
+  // A value that both the caption and the arrow omit matters less than the time.
   const looksSame = after.caption !== undefined && after.caption === before.caption && after.reply === before.reply;
-  const isMinor = looksSame && (time.length > 0 || after.minorResult === undefined);
+  const isMinor = looksSame && time.length > 0;
   return isMinor || deepEqual(before.result ?? null, after.result ?? null) ? time : ['value', ...time];
 }
 

@@ -119,6 +119,7 @@ export const model: Model = {
   },
   operations: {
     search: {
+      returnsDiagnostic: true,
       summary: 'Request a page. The result is the part that arrived last.',
       role: 'client',
       args: { value: { type: 'text', default: 'lisbon', maxChars: 80, summary: 'The search term.' } },
