@@ -57,7 +57,11 @@ function remedyWithSetup(world: WorldSpec): BundledRemedy | undefined {
   return sources === undefined ? REMEDY_RUNS[id]?.[remedyKey(world)] : undefined;
 }
 
+/** The title, the sentence and the verdict of a run all need its key. */
+const keys = new WeakMap<WorldSpec, string>();
+
 /** The key omits `until`, because a what-if extends it to the consequence of its change. */
 export function remedyKey(world: WorldSpec): string {
-  return setupHash({ ...world, untilUs: 0 });
+  if (!keys.has(world)) keys.set(world, setupHash({ ...world, untilUs: 0 }));
+  return keys.get(world)!;
 }

@@ -59,7 +59,8 @@ export async function comparedTrace({ run: left }: Opened, { run }: Trial): Prom
   const right = { ...run, trace: runScenario(run.scenario!).trace };
   const job = startCompareJob(left.trace, right.trace);
   while (!job.advance(10_000));
-  return (await prepareStoryPair([left, right], ['left', 'right'], job.result!, NEVER))?.runs[1].trace;
+  return (await prepareStoryPair([left, right], [undefined, left], ['left', 'right'], job.result!, NEVER))?.runs[1]
+    .trace;
 }
 
 function viewLines(trace: Trace): string[] {

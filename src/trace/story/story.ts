@@ -235,6 +235,13 @@ function changesRole(trace: Trace, i: number): boolean {
   return role !== undefined && role !== roleBefore(trace, i);
 }
 
+/** A quick check for a simulated run. If it returns false, the story may still include the event. */
+export function isSurelyInStory(trace: Trace, event: number): boolean {
+  const kind = trace.kind[event];
+  const isAlways = kind === KIND.return || kind === KIND.crash || kind === KIND.decide;
+  return isAlways && matchPhrase(trace, event)?.phrase.story !== false;
+}
+
 /** Returns the events of the story of a finished run, in order. */
 export function storyEvents(trace: Trace, noted: readonly number[] = []): number[] {
   const reader = createStoryReader(trace, noted);

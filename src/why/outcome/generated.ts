@@ -1,6 +1,7 @@
 /** Words the verdict of a run for which no author has written one. It needs no experiment, so a drag can show it. */
 import { formatMoment } from '../../base/time';
 import { faultEndClause } from '../../scenario/run/fault-end-wording';
+import type { Milestones } from '../../scenario/run/milestones';
 import { nodeText } from '../../trace/labels/wording';
 import type { Cause } from '../added-faults';
 import { LINEARIZABLE } from '../checkers';
@@ -174,11 +175,15 @@ function heldResult(facts: Facts): Result | undefined {
 
 function hasCheckedWork({ impact, judgement: { grade, hasHarm, effect } }: Facts): boolean {
   if (impact.lacksDecision) return false;
-  if (!impact.hasAddedFault) return !impact.hasNewError || grade === 'protected' || grade === 'price';
-  if (impact.lacksWork) return false;
-  if (effect?.hidesViolation === true) return !hasHarm;
-  // The nodes can decide on the only operation, although its client gets an error.
-  const { decisions, operations, untilUs } = impact.after;
-  const isDecided = operations.length === 1 && decisions.some(({ atUs }) => atUs <= untilUs);
-  return !impact.hasNewError || isDecided;
+  const isDone = !impact.hasNewError || hasExecutedOnlyOperation(impact.after);
+  if (!impact.hasAddedFault) return isDone || grade === 'protected' || grade === 'price';
+  return !impact.lacksWork && (effect?.hidesViolation === true ? !hasHarm : isDone);
+}
+
+/** The nodes can execute an operation, or decide on it, although its client gets an error. */
+function hasExecutedOnlyOperation({ operations, decisions, storyFields, untilUs }: Milestones): boolean {
+  if (operations.length !== 1) return false;
+  return (
+    decisions.some(({ atUs }) => atUs <= untilUs) || storyFields.some(({ node }) => node !== operations[0]!.client)
+  );
 }

@@ -1,7 +1,7 @@
 /** Gives a run its verdict as its sentence, from which each view and export draws the ring and the highlight. */
 import type { ResultBar, StatedOutcome } from '../../trace/compare/stated-outcome';
 import { sentenceOf, withSentence } from '../../trace/lesson';
-import { storyEvents } from '../../trace/story/story';
+import { isSurelyInStory, storyEvents } from '../../trace/story/story';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { violationEvents } from '../property';
@@ -32,6 +32,7 @@ export function lastResponse({ kind, length }: Trace): number {
 
 /** The story includes the event of its sentence, but a generated ring must not add a step. */
 function nearestShown(trace: Trace, event: number): number {
+  if (isSurelyInStory(trace, event)) return event;
   if (trace.length > MAX_STORY_EVENTS) return Math.min(event, trace.length - 1);
   const story = storyEvents(trace, []);
   const isAtSamePoint = (each: number): boolean =>
