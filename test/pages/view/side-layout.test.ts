@@ -106,8 +106,9 @@ test('the figures of a new run get their height without waiting for a timer', as
 test('the section depends on the step, not on the way to it', async () => {
   view = await stage.open({ scene: 'none', first: true, query: '&story', width: 924, height: 595 });
   await show('reply-lost');
-  const steps = await view.page.evaluate(measureAfter, ['Home', 'End', 'ArrowLeft', 'ArrowLeft', 'Home']);
+  const steps = await view.page.evaluate(measureAfter, ['Home', 'End', 'ArrowLeft', 'ArrowLeft', 'ArrowLeft', 'Home']);
   expect(steps.map(({ section }) => section)).toEqual([
+    'Lost reply',
     'Lost reply',
     'Lost reply',
     'Lost reply',
@@ -122,7 +123,11 @@ test('a text that is cut in a low window starts at its top at each step, and fit
   const limit = await view.page.addStyleTag({ content: '.step-text .words { max-height: 20px }' });
   await show('reply-lost');
   const words = view.page.locator('.step-text .words');
-  expect(await view.page.evaluate(measureAfter, ['End', 'ArrowLeft'])).toMatchObject([{}, { isCut: true }]);
+  expect(await view.page.evaluate(measureAfter, ['End', 'ArrowLeft', 'ArrowLeft'])).toMatchObject([
+    {},
+    {},
+    { isCut: true },
+  ]);
   await words.evaluate(
     (each) =>
       new Promise((resolve) => {
@@ -133,7 +138,11 @@ test('a text that is cut in a low window starts at its top at each step, and fit
   expect(await view.page.evaluate(measureAfter, ['Home'])).toMatchObject([{ isCut: true }]);
   expect(await words.evaluate((each) => each.scrollTop)).toBe(0);
   await limit.evaluate((each: Element) => each.remove());
-  expect(await view.page.evaluate(measureAfter, ['End', 'ArrowLeft'])).toMatchObject([{}, { isCut: false }]);
+  expect(await view.page.evaluate(measureAfter, ['End', 'ArrowLeft', 'ArrowLeft'])).toMatchObject([
+    {},
+    {},
+    { isCut: false },
+  ]);
 });
 
 test('in a narrow editor, an opened tab takes the lower half, and a second click closes it', async () => {

@@ -34,6 +34,7 @@ test('opens a scenario as its story, and steps by row, or by event with Shift', 
   await press('ArrowRight');
   await expect.poll(view.step).toBe(9);
   await press('End');
+  await press('ArrowLeft');
   await expect.poll(view.step).toBe(30);
   await expect.poll(currentRow).toBe('Step 8 of 8');
   await expect.poll(() => dimmed.count()).toBe(0);
