@@ -1,6 +1,6 @@
 /** The consistency properties that a scenario names. A checker decides them from the history, so they have no events. */
-import { FAILURE_WORDS } from '../check/failure-words';
-import type { FailureWords } from '../check/failure-words';
+import { FAILURE_WORDS } from '../scenario/run/failure-words';
+import type { FailureWords } from '../scenario/run/failure-words';
 import { judge } from '../scenario/run/expect';
 import { findNotLinearizable, linearizabilityCheckOf } from '../scenario/run/not-linearizable';
 import type { Expectation, Scenario } from '../scenario/scenario';

@@ -1,6 +1,6 @@
 /** Each bundled model and each checker names its failures and its sections. */
 import { expect, test } from 'vitest';
-import { FAILURE_WORDS } from '../../src/check/failure-words';
+import { FAILURE_WORDS } from '../../src/scenario/run/failure-words';
 import { MODELS } from '../../src/models/registry';
 import { inlineText } from '../../src/notes/markdown/inline';
 import { readPage } from '../../src/notes/markdown/pages';

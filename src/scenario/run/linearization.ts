@@ -1,5 +1,4 @@
 /** What a diagram shows of linearizability: the linearization points, and the sentence of a violation. */
-import { FAILURE_WORDS } from '../../check/failure-words';
 import { historyOf } from '../../check/history';
 import { startLinearizing } from '../../check/linearization';
 import type { LinearizedOperation } from '../../check/linearization';
@@ -10,6 +9,7 @@ import type { EffectOrder, Sentence } from '../../trace/lesson';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import type { Scenario } from '../scenario';
+import { FAILURE_WORDS } from './failure-words';
 import { findNotLinearizable, linearizabilityCheckOf } from './not-linearizable';
 
 /** The check runs in one piece, so it is limited to the size of a story. The *Operations* pane checks longer runs. */

@@ -1,7 +1,7 @@
 /** The name and the chapter note of each failure that a checker finds in a history. */
-import type { Invariant } from '../kernel/api/model';
-import type { IsolationLevel } from './isolation/isolation';
-import type { Guarantee } from './sessions';
+import type { Invariant } from '../../kernel/api/model';
+import type { IsolationLevel } from '../../check/isolation/isolation';
+import type { Guarantee } from '../../check/sessions';
 
 export type FailureWords = Required<Pick<Invariant, 'failure' | 'see'>>;
 
