@@ -7,7 +7,7 @@ import { route } from '../trace/labels/caption-messages';
 import { phraseTextOf } from '../trace/labels/phrases';
 import { filled } from '../trace/labels/template';
 import { listText, nodeText } from '../trace/labels/wording';
-import { nodeOf } from '../trace/trace';
+import { labelOf, nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 
 export interface Cause {
@@ -52,7 +52,11 @@ function messageText(trace: Trace, event: number): string {
   const label = phraseTextOf(trace, send);
   const hasInnerQuote = label?.includes('“', 1);
   if (!label || hasInnerQuote || label.length > MAX_LABEL_CHARS) return messageCaption(captionSourceOf(trace), send);
-  const name = label.startsWith('“') ? label : `“${label}”`;
+  // A value alone would read as lost data.
+  const noun = trace.header.show?.nouns?.[labelOf(trace, send)] ?? 'message';
+  const quoted = label.startsWith('“') ? label : `“${label}”`;
+  const namesItsKind = noun.split(' ').some((word) => label.toLowerCase().startsWith(word.toLowerCase()));
+  const name = namesItsKind ? quoted : `the ${noun} ${quoted}`;
   if (trace.header.nodes.length === 2) return name;
   return filled(route(name, nodeOf(trace, send), [receiverOf(trace, send)]));
 }

@@ -14,7 +14,7 @@ export interface FaultEffect {
   readonly missingStep: MissingStep | undefined;
   /** Whether the run without these faults has a violation. */
   readonly hidesViolation: boolean;
-  readonly skippedCrash: string | undefined;
+  readonly skippedCrash: MissingStep | undefined;
   /** Absent if the run without these faults is the original. */
   readonly withoutFaults?: Milestones;
 }

@@ -6,6 +6,8 @@ import { captionPhraseOf } from '../trace/labels/phrases';
 import { filled, literal, skeletonOf, template } from '../trace/labels/template';
 import type { Template } from '../trace/labels/template';
 import { nodeText, startsWithVerb } from '../trace/labels/wording';
+import { find } from '../trace/match';
+import { nodeOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
 import type { Lab } from './experiment';
 import { violationEvents } from './property';
@@ -39,6 +41,19 @@ export function findMissingStep(run: Milestones, trace: Trace, withoutFault: Tra
   });
   const [last] = missing.sort((a, b) => b.event - a.event);
   return last && { node: last.node, predicate: last.predicate };
+}
+
+/** Returns the first step that `trace` lacks, of those that a node takes before its original crash. */
+export function stepBeforeCrash(node: string, trace: Trace, original: Trace): MissingStep {
+  const crash = Math.max(0, find(original, { kind: 'crash', node }));
+  const taken = new Set(predicatesOf(node, trace, trace.length));
+  const missing = predicatesOf(node, original, crash).find((each) => !taken.has(each));
+  return { node, predicate: missing ?? 'reaches the step of its original crash' };
+}
+
+function predicatesOf(node: string, trace: Trace, end: number): string[] {
+  const events = [...Array(end).keys()].filter((event) => nodeOf(trace, event) === node);
+  return events.flatMap((event) => predicateOf(trace, event) ?? []).map(filled);
 }
 
 export function missingStepText({ node, predicate }: MissingStep): string {

@@ -9,6 +9,8 @@ import type { Scenario } from '../scenario/scenario';
 import { find } from '../trace/match';
 import { KIND } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
+import { stepBeforeCrash } from './missing-step';
+import type { MissingStep } from './missing-step';
 
 interface Run {
   readonly scenario: Scenario;
@@ -83,10 +85,10 @@ export function untriggeredFault(run: Run, original: Run): FaultSpec | undefined
   return unmatchedIn(run).find((each) => keys.has(JSON.stringify(each)));
 }
 
-/** Returns the node of that fault, if it is a crash. */
-export function skippedCrash(run: Run, original: Run): string | undefined {
+/** If that fault is a crash, returns the step that no longer leads to it. */
+export function skippedCrash(run: Run, original: Run): MissingStep | undefined {
   const fault = nodesWithTriggeredCrash(run).length === 0 ? undefined : untriggeredFault(run, original);
-  return fault?.kind === 'crash' ? fault.node : undefined;
+  return fault?.kind === 'crash' ? stepBeforeCrash(fault.node, run.trace, original.trace) : undefined;
 }
 
 /** Compares the first crash of each node that has a triggered crash in both scenarios. */

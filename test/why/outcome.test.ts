@@ -105,7 +105,9 @@ test('a fault is not named if the earlier run does not trigger it either', async
 
 test('several different results are counted after their example', async () => {
   const { text } = await changeMessage('last-write-loses', 'Add', 'alice', 50_000);
-  expect(text).toMatch(/alice gets the acknowledgement for the value 2 \(before: .*, and one more result differs/);
+  expect(text).toMatch(
+    /alice gets the acknowledgement for the value 2 \(before: .*, and bob’s .* also has another result/,
+  );
 });
 
 test('a delayed stale write is still accepted', async () => {

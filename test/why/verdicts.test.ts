@@ -44,12 +44,17 @@ function shownIn(trace: Trace): object {
 }
 
 const CASES: readonly (readonly [id: string, change: Change, kind: string, text: RegExp])[] = [
-  ['canary-short', crash('edge', 1_361), 'neutral', /^The edge crashes, so 44 of 70 visits time out\. This only hides/],
+  [
+    'canary-short',
+    crash('edge', 1_361),
+    'neutral',
+    /^The edge crashes, so 44 of 70 visits time out\.(?!.*5%).* only hides/,
+  ],
   ['canary-long', lose({ type: 'Install' }), 'neutral', /is lost, so .* never .*All 70 visits succeed/],
-  ['two-generals', lose({}), 'neutral', /^“attack at dawn” is lost, so Ada and Ben stay\..* the lesson’s failure\.$/],
+  ['two-generals', lose({}), 'neutral', / “attack at dawn” is lost, so Ada and Ben stay\..* the lesson’s failure\.$/],
   ['raft-election', crash('s5', 202), 'remedy', /^s5 crashes, but s4 is still the leader\. No term has two leaders\.$/],
-  ['shard-hash-hot-key', crash('shard-1', 13), 'neutral', /^shard-1 crashes, so all 4 writes time out\. This only/],
-  ['rebalance-partitions', lose({ type: 'Map' }), 'neutral', /so the planner’s rebalancing gets no response\.$/],
+  ['shard-hash-hot-key', crash('shard-1', 13), 'neutral', /^shard-1 crashes, so all 4 writes time out\.(?!.*hot spot)/],
+  ['rebalance-partitions', lose({ type: 'Map' }), 'neutral', /so the planner’s rebalancing gets no response\./],
   ['raft-lock-service', lose({ type: 'ClientRequest' }), 'remedy', /app-7 retries, so app-7 gets “owner: app-9”/],
   ['read-repair', lose({ type: 'Get', to: 'replica-3' }), 'failure', /so replica-3 never stores “pasta”/],
   ['follower-catches-up', lose({ type: 'Start' }), 'neutral', /so the standby never flushes entry 2 to its disk\.$/],
@@ -59,10 +64,22 @@ const CASES: readonly (readonly [id: string, change: Change, kind: string, text:
     'remedy',
     /but alice’s search still takes 90 ms\.$/,
   ],
-  ['photos-same-names', crash('counter', 11), 'neutral', /^The counter loses power, so .* request times out\.$/],
+  [
+    'photos-same-names',
+    crash('counter', 11),
+    'neutral',
+    /^The counter loses power, so .* request times out\.(?!.*second copy)/,
+  ],
   ['failover-automatic-slowdown', crash('db-1', 9_031), 'failure', /lacks “tea”, which was acknowledged/],
-  ['commit-all-yes', lose({ type: 'Yes' }), 'neutral', /aborts\. No participant commits while another aborts\.$/],
+  ['commit-all-yes', lose({ type: 'Yes' }), 'neutral', /transaction aborts\.(?!.*may still fail)/],
   ['isolation-double-booking', set('level', 'ssi'), 'remedy', /^bob’s commit now fails .* There is no write skew\.$/],
+  [
+    'canary-long',
+    lose({ type: 'Visit', to: 'canary', nth: 15 }),
+    'neutral',
+    /times out\..* never rolls .* still fails/,
+  ],
+  ['replication-semi-synchronous', lose({ type: 'Ok' }), 'neutral', /times out\..* No acknowledged write is lost\.$/],
   ['reply-lost', set('idempotencyKey', true), 'remedy', /^The shop recognizes the idempotency key/],
   ['two-centres-siblings', lose({ type: 'Update', node: 'west' }), 'remedy', /The run ends before east asks west/],
 ];

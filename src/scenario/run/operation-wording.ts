@@ -42,6 +42,10 @@ export function operationNoun(name: string): string {
   return NOUNS.get(name) ?? `“${name}” request`;
 }
 
+export function isReadOperation(name: string): boolean {
+  return ['read', 'scan', 'query', 'search', 'lookup', 'report'].includes(operationNoun(name));
+}
+
 export function pluralOf(noun: string): string {
   if (noun.endsWith('y')) return `${noun.slice(0, -1)}ies`;
   return noun.endsWith('ch') ? `${noun}es` : `${noun}s`;

@@ -84,7 +84,7 @@ function clientText(difference: ClientDifference, times: RunTimes, relation: Rel
       const change = valueChangeText(difference, relation);
       return count === 1
         ? change
-        : `${change}, and ${count === 2 ? 'one more result differs' : `${grouped(count - 1)} more results differ`}`;
+        : `${change}, and ${count === 2 ? `${kindText(difference.operations.slice(1), difference.all)} also has another result` : `${grouped(count - 1)} more results differ`}`;
     }
     case 'slower':
     case 'later':

@@ -116,12 +116,8 @@ export function differencesOf({ before, after }: Pair): DifferenceKind[] {
   return isMinor || deepEqual(before.result ?? null, after.result ?? null) ? time : ['value', ...time];
 }
 
-export function hasMissingOperation(after: Milestones, before: Milestones): boolean {
-  return pairOperations(after, before).some((pair) => pair.after === undefined && !isSkipped(pair, after));
-}
-
 /** Whether a client omits an operation because of what it has read, and not because an earlier operation failed. */
-function isSkipped({ before, after }: Pair, { dependent, operations }: Milestones): boolean {
+export function isSkipped({ before, after }: Pair, { dependent, operations }: Milestones): boolean {
   if (before === undefined || after !== undefined) return false;
   if (!dependent.some(({ client, name }) => client === before.client && name === before.name)) return false;
   return operations.every(({ client, status }) => client !== before.client || status === 'ok');

@@ -2,12 +2,13 @@
 import { formatMoment } from '../../base/time';
 import { faultEndClause } from '../../scenario/run/fault-end-wording';
 import type { Milestones } from '../../scenario/run/milestones';
+import { isReadOperation } from '../../scenario/run/operation-wording';
 import { nodeText } from '../../trace/labels/wording';
 import type { Cause } from '../added-faults';
 import { LINEARIZABLE } from '../checkers';
 import type { Baseline } from './baseline';
 import type { Clauses } from './clauses';
-import { isTime } from './clients';
+import { differencesOf, isTime } from './clients';
 import type { Impact } from './impact';
 import { losesWrite, ruleRecovery } from './judge';
 import type { JudgedViolation, Judgement } from './judge';
@@ -57,11 +58,10 @@ function failureWording(facts: Facts, failure: Result): Wording {
     violation === undefined ? baseline.writtenKind !== 'failure' : !baseline.violated.includes(violation.id);
   const [change = slowerOrFaster(facts), ...others] = changedResults(run.trace, impact, cause ? 'caused' : 'changed');
   const news = repeatsViolation(facts) ? undefined : change;
-  // The end of a fault that is not the cause is no news.
-  const isUnrelated = cause !== undefined && !isNew && violation?.faultEnd?.holdsAgain === false;
   const clauses = [
     failure.text,
-    isUnrelated ? undefined : violation && recoveryText(violation),
+    violation && recoveryText(violation),
+    goneText(facts),
     lostWriteText(facts),
     news === undefined ? causeText(facts, isNew) : joined(facts, 'so', news),
     ...others.map(({ text }) => text),
@@ -70,12 +70,26 @@ function failureWording(facts: Facts, failure: Result): Wording {
   return { clauses, result: failure, isCaused: isNew };
 }
 
+/** Without this remark, another violation would be taken for the original one. */
+function goneText({
+  baseline: { violated, writtenKind },
+  judgement,
+  impact: { after, hasAddedFault },
+}: Facts): string | undefined {
+  if (writtenKind === 'remedy' || writtenKind === 'neutral' || !judgement.isDecided) return undefined;
+  const isGone = (id: string): boolean => judgement.violations.every((each) => each.id !== id);
+  if (judgement.violations.length === 0 || !violated.some(isGone)) return undefined;
+  if (isGone(violated[0]!)) return 'This is not the failure of the original run';
+  const isPrevented = violated.some((id) => isGone(id) && after.violations.every((each) => each.id !== id));
+  return isPrevented && !hasAddedFault ? 'Another failure of the original run no longer occurs' : undefined;
+}
+
 function causeText({ cause, baseline, violation }: Facts, isNew: boolean): string | undefined {
   if (cause === undefined) return undefined;
   if (isNew) return `This happens because ${cause.text}`;
   const old = violation && baseline.violationTexts[baseline.violated.indexOf(violation.id)];
   return old === violation?.text
-    ? `${cause.text}, but the result is the same`
+    ? `${cause.text}, but that does not change this result`
     : `${cause.text}. Without that fault: ${old}`;
 }
 
@@ -97,7 +111,9 @@ export function lostWriteText({ run, judgement, violation }: Facts): string | un
 
 export function recoveryText({ faultEnd }: JudgedViolation): string | undefined {
   if (faultEnd === undefined) return undefined;
-  const end = faultEndClause(faultEnd);
+  // The experiment restarts all nodes together, so it does not show which of them the recovery needs.
+  const areCrashes = faultEnd.faults.length > 1 && faultEnd.faults.every(({ kind }) => kind === 'crash');
+  const end = areCrashes ? 'the crashed nodes restart' : faultEndClause(faultEnd);
   if (!faultEnd.holdsAgain) return `This remains after ${end}`;
   return `This ends when ${end}${faultEnd.stillViolated.length > 0 ? ', but another guarantee is broken' : ''}`;
 }
@@ -106,7 +122,7 @@ export function recoveryText({ faultEnd }: JudgedViolation): string | undefined 
 function resultWording(facts: Facts): Wording {
   const { run, baseline, judgement, impact, cause } = facts;
   const [held, error, time] = [heldResult(facts), remainingError(impact), slowerOrFaster(facts)];
-  const [change = skippedWork(impact), ...others] = changedResults(run.trace, impact, cause ? 'caused' : 'changed');
+  const [change, ...others] = changedResults(run.trace, impact, cause ? 'caused' : 'changed');
   const remains = judgement.grade === 'violation' ? { text: 'the original problem remains' } : undefined;
   const lead = (link: Link, result: Result, ...rest: (Result | undefined)[]): Wording => ({
     clauses: [joined(facts, link, result), ...[...rest, remains].map((each) => each?.text)],
@@ -114,11 +130,13 @@ function resultWording(facts: Facts): Wording {
     isCaused: link === 'so' || link === 'and this time',
   });
 
-  if (change !== undefined) return lead('so', change, ...others, error, held, remedyCost(facts));
+  const rest =
+    held && losesOnlyAcknowledgement(impact) ? { text: 'each other operation has the same result' } : undefined;
+  if (change !== undefined) return lead('so', change, ...others, rest, error, held, remedyCost(facts));
   if (held !== undefined && cause === undefined)
     return lead('so', { text: `In this run, ${held.text}`, label: held.text }, error, time ?? remedyCost(facts));
-  if (held !== undefined && judgement.effect?.hidesViolation === true) return lead('and this time', held, time);
   if (time !== undefined) return lead('so', time, error, held);
+  if (held !== undefined && judgement.effect?.hidesViolation === true) return lead('and this time', held);
   if (error !== undefined && judgement.grade !== 'protected') return lead('and', error, held);
   const duration = baseline.rule.properties.length === 0 ? durationResult(impact) : undefined;
   if (duration !== undefined) return lead(impact.nodes?.kind === 'same-but-latency' ? 'so' : 'but', duration, error);
@@ -139,7 +157,11 @@ function joined({ cause, impact: { after }, run }: Facts, link: Link, { text, re
 }
 
 function slowerOrFaster({ impact: { clients, after } }: Facts): Result | undefined {
-  return clientResult(clients.filter(({ kind }) => isTime(kind)).slice(0, 1), after, 'implied');
+  return clientResult(
+    clients.filter(({ kind }) => kind === 'slower' || kind === 'faster').slice(0, 1),
+    after,
+    'implied',
+  );
 }
 
 /** Returns the latency that a protecting design adds. */
@@ -150,15 +172,6 @@ export function remedyCost(facts: Facts): Result | undefined {
   return nodes?.kind === 'same-but-latency' && nodes.afterUs > nodes.beforeUs
     ? durationResult(facts.impact)
     : undefined;
-}
-
-function skippedWork({ skippedCrash }: Impact): Result | undefined {
-  if (skippedCrash === undefined) return undefined;
-  const node = nodeText(skippedCrash);
-  return {
-    text: `${node} never reaches the step at which it originally crashes`,
-    label: 'the original crash does not happen',
-  };
 }
 
 /** A check that has had nothing to check is no result. */
@@ -175,7 +188,7 @@ function heldResult(facts: Facts): Result | undefined {
 
 function hasCheckedWork({ impact, judgement: { grade, hasHarm, effect } }: Facts): boolean {
   if (impact.lacksDecision) return false;
-  const isDone = !impact.hasNewError || hasExecutedOnlyOperation(impact.after);
+  const isDone = !impact.hasNewError || hasExecutedOnlyOperation(impact.after) || losesOnlyAcknowledgement(impact);
   if (!impact.hasAddedFault) return isDone || grade === 'protected' || grade === 'price';
   return !impact.lacksWork && (effect?.hidesViolation === true ? !hasHarm : isDone);
 }
@@ -186,4 +199,12 @@ function hasExecutedOnlyOperation({ operations, decisions, storyFields, untilUs 
   return (
     decisions.some(({ atUs }) => atUs <= untilUs) || storyFields.some(({ node }) => node !== operations[0]!.client)
   );
+}
+
+/** Whether one write lacks its response, while all other operations, including a later one, have their old results. */
+function losesOnlyAcknowledgement({ pairs, hasNewError }: Impact): boolean {
+  const [changed, ...others] = pairs.filter((pair) => !differencesOf(pair).every(isTime)).map(({ after }) => after);
+  if (!hasNewError || changed === undefined || others.length > 0) return false;
+  if (changed.status === 'fail' || isReadOperation(changed.name)) return false;
+  return pairs.some(({ after }) => after?.status === 'ok' && after.invokedUs > changed.invokedUs);
 }

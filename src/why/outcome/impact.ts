@@ -5,8 +5,8 @@ import { extraFaults } from '../fault-effect';
 import type { MissingStep } from '../missing-step';
 import { unmatchedIn } from '../work-done';
 import type { Baseline } from './baseline';
-import { clientDifferences, hasMissingOperation } from './clients';
-import type { ClientDifference } from './clients';
+import { clientDifferences, isSkipped, pairOperations } from './clients';
+import type { ClientDifference, Pair } from './clients';
 import { failedOperations, isRefusal, keepsSetup } from './judge';
 import type { Judgement } from './judge';
 import { nodeDifference } from './nodes';
@@ -21,8 +21,7 @@ export interface Impact {
   readonly causes: readonly FaultSpec[];
   /** An added fault that does not occur. */
   readonly idleFault: FaultSpec | undefined;
-  /** The node of a scenario's crash whose triggering step no longer happens. */
-  readonly skippedCrash: string | undefined;
+  readonly pairs: readonly Pair[];
   readonly clients: readonly ClientDifference[];
   readonly nodes: NodeDifference | undefined;
   readonly missingStep: MissingStep | undefined;
@@ -46,23 +45,24 @@ export function impactOf(run: ObservedRun, baseline: Baseline, { effect, violati
   const lacksDecision = nodes?.kind === 'undecided' || (nodes?.kind === 'leader' && nodes.after.length === 0);
   // A remark already describes the step that a lagging replica misses, and another leader takes other steps.
   const isExplained = violations.some(({ severity }) => severity === 'remark') || nodes?.kind === 'leader';
-  const missingStep = isExplained ? undefined : effect?.missingStep;
-  const skippedCrash = effect?.skippedCrash;
+  const missingStep = (isExplained ? undefined : effect?.missingStep) ?? effect?.skippedCrash;
+  const pairs = pairOperations(after, before);
+  const lacksOperation = pairs.some((pair) => pair.after === undefined && !isSkipped(pair, after));
   const isUnchecked = baseline.isChecked && run.trace.lesson?.hasChecked?.(baseline.rule.properties) !== true;
   const neverDecides = after.decisions.length === 0 && before.decisions.some(({ atUs }) => atUs <= before.untilUs);
-  const lacksStep = missingStep !== undefined || skippedCrash !== undefined || neverDecides;
+  const lacksStep = missingStep !== undefined || neverDecides;
   return {
     after,
     hasAddedFault: added.length > 0,
     causes: isIsolated ? added.filter((fault) => !isIdle(fault)) : [],
     idleFault: added.find(isIdle),
-    skippedCrash,
+    pairs,
     clients: clientDifferences(after, before),
     nodes,
     missingStep,
     lacksDecision,
     hasNewError: hasNewError(run, after, before),
-    lacksWork: lacksDecision || lacksStep || isUnchecked || hasMissingOperation(after, before),
+    lacksWork: lacksDecision || lacksStep || isUnchecked || lacksOperation,
   };
 }
 

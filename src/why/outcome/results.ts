@@ -4,11 +4,13 @@ import type { Milestones } from '../../scenario/run/milestones';
 import { operationText } from '../../scenario/run/operation-wording';
 import { captionSourceOf, mainClause } from '../../trace/labels/caption';
 import { listText, nodeText } from '../../trace/labels/wording';
+import { MAX_RESULT_CHARS } from '../../trace/sentence';
 import type { Trace } from '../../trace/trace';
 import { missingStepText } from '../missing-step';
+import type { MissingStep } from '../missing-step';
 import { clientLabel, clientsText } from './client-wording';
 import type { Relation } from './client-wording';
-import { clientDifferences, isTime, responseUs, slowestSuccess } from './clients';
+import { clientDifferences, differencesOf, isTime, responseUs, slowestSuccess } from './clients';
 import type { ClientDifference } from './clients';
 import type { Impact } from './impact';
 import { nodesText } from './node-wording';
@@ -31,13 +33,18 @@ export function changedResults(trace: Trace, impact: Impact, relation: Relation)
   const responses = clients.filter(({ kind }) => !isTime(kind));
   const ofClients = clientResult(responses, after, relation);
   const ofNodes = nodeResult(trace, impact);
-  const step = missingStep && { text: missingStepText(missingStep) };
+  const step = missingStep && stepResult(missingStep);
   if (ofClients === undefined) return [ofNodes ?? step ?? []].flat();
   if (lacksDecision) return [ofClients, ofNodes!];
-  if (step === undefined || responses.some(({ isWorse }) => isWorse)) return [ofClients];
+  if (step === undefined) return [ofClients];
   // Fewer errors would read as good news, although the work that causes them is missing.
-  const isBenefit = responses.every(({ kind }) => kind !== 'value');
+  const isBenefit = responses.every(({ kind, isWorse }) => !isWorse && kind !== 'value');
   return isBenefit ? [step, ofClients] : [ofClients, step];
+}
+
+function stepResult(step: MissingStep): Result {
+  const text = missingStepText(step);
+  return { text, label: text.length <= MAX_RESULT_CHARS ? text : `${nodeText(step.node)} does not finish its work` };
 }
 
 export function clientResult(
@@ -97,10 +104,16 @@ function decisionResult(trace: Trace, { decisions, untilUs }: Milestones, event?
   return { text: mainClause(captionSourceOf(trace), [...new Set([main, ...events])]), event: main };
 }
 
-/** Returns the operations that fail in both runs, unless a failed operation differs. */
-export function remainingError({ after, clients }: Impact): Result | undefined {
-  if (clients.some(({ kind }) => kind !== 'value' && kind !== 'slower' && kind !== 'faster')) return undefined;
-  return clientResult(clientDifferences(after, undefined).slice(0, 1), after, 'unchanged');
+/** Returns an error that both runs have. An old interruption is omitted, because it would read as the new fault's. */
+export function remainingError({ after, pairs }: Impact): Result | undefined {
+  const changed = pairs.filter((pair) => !differencesOf(pair).every(isTime));
+  const omitted = new Set(['ok', 'crashed', ...changed.map((pair) => pair.after?.status)]);
+  // The other operations stay, so that the ordinals and totals are those of the run.
+  const operations = after.operations.map((each) =>
+    omitted.has(each.status) ? { ...each, status: 'ok' as const } : each,
+  );
+  const errors = clientDifferences({ ...after, operations }, undefined);
+  return clientResult(errors.slice(0, 1), after, 'unchanged');
 }
 
 /** Returns the longest response time. */
