@@ -125,8 +125,8 @@ function statusChangeText(
   const { count, totals, isNew, clients, example } = difference;
   const operation = example.after!;
   const adverb = isNew || status === 'crashed' ? '' : ADVERBS[relation];
-  if (status === 'crashed' && (relation === 'caused' || relation === 'unchanged'))
-    return `${subjectText(difference)} ${count === 1 ? 'is' : 'are'} ${ADVERBS[relation]}interrupted`;
+  if (status === 'crashed' && relation === 'caused')
+    return `${subjectText(difference)} ${count === 1 ? 'is' : 'are'} interrupted`;
   const alike = difference.all.filter(({ client, name }) => clients.includes(client) && name === operation.name);
   // “1 of 70 visits” would read as the total.
   const isCounted = !isNew && alike.length > MAX_NAMED && totals.before > 0;
