@@ -35,9 +35,7 @@ export function pairTemplate(player: Player): TemplateResult {
       ${stageElement(`Diagram of ${sides[side].phrase}`)}${footer}
     </section>`;
   const outcome =
-    fixed.run.decisive?.isFailure !== false
-      ? html`<p class="p-sentence outcome">${remedy.outcome}</p>`
-      : sentenceBar(fixed);
+    fixed.run.decisive === undefined ? html`<p class="p-sentence outcome">${remedy.outcome}</p>` : sentenceBar(fixed);
   const condition = remedy.condition === undefined ? nothing : html`<p class="p-condition">${remedy.condition}</p>`;
   return html`<main class="p-pair">
     <div class="p-tabs" role="group" aria-label="Story">${tab(0)}${tab(1)}</div>

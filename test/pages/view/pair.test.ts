@@ -8,6 +8,7 @@ import { chaptersOf } from '../../../src/notes/course/chapters';
 import { pathOf } from '../../../src/notes/course/paths';
 import { bundledGallery } from '../../bundled';
 import { bundledSide } from '../../host/scenario-pair';
+import type { SideText } from '../../host/scenario-pair';
 import { sampleOf } from '../../sampling';
 import { showBundled, showOnlySide, showPair } from '../bundled-run';
 import { sharedStage } from '../harness';
@@ -43,13 +44,20 @@ async function press(key: string): Promise<void> {
   await view.nextFrames();
 }
 
+/** Returns a what-if of *Process pause* whose story is much shorter than the original. */
+function shortPause(): SideText {
+  const original = bundledSide('lease-expires');
+  const text = original.text.replace('for: 15s', 'for: 2s').replace('fencing: false', 'fencing: true');
+  return { ...original, text, changes: ['a short pause, with fencing'], original };
+}
+
 test.each([
-  ['lease-pause', 'lease-pause-fenced', LAPTOP],
+  ['lease-expires', 'its what-if', LAPTOP],
   ['saga-no-key', 'lease-pause', { ...LAPTOP, height: 420 }],
   ['isolation-write-skew', 'isolation-write-skew-prevented', { width: 624, height: 548 }],
 ])('%s and %s open with both results in view', async (left, right, size) => {
   view = await openEmpty(size);
-  await showPair(view, bundledSide(left), bundledSide(right));
+  await showPair(view, bundledSide(left), right === 'its what-if' ? shortPause() : bundledSide(right));
   await measure(view);
   await view.screenshot(`pair-results-${left}`);
   const ringsInView = (): Promise<boolean[]> =>

@@ -26,6 +26,8 @@ export interface ViewportPosition {
   keepInView(oldAlongPx: number, render: () => void): boolean;
   /** Returns the view state, with the row height adjusted to fit the story. */
   effectiveView(): ViewState;
+  /** Scrolls to the result again after the rows have moved. Does nothing before the ending. */
+  revealEnding(): void;
   /** Scrolls a lane into view. */
   showLane(node: number): void;
   /** Saves the scroll position in the view state, so that it survives a reload. */
@@ -84,6 +86,9 @@ export function createViewportPosition({
     },
     keepInView,
     effectiveView,
+    revealEnding() {
+      if (showsEnding) follow();
+    },
     showLane,
     saveScroll,
     zoomAround: (at) => void (zoomAt = at),
