@@ -16,6 +16,8 @@ export interface MissingStep {
   readonly node: string;
   /** What the node does in the run without the fault: `publishes “final”`. */
   readonly predicate: string;
+  /** Whether the predicate has several clauses, of which “never” would negate only the first. */
+  readonly isCompound?: boolean;
 }
 
 /**
@@ -35,12 +37,18 @@ export function findMissingStep(run: Milestones, trace: Trace, withoutFault: Tra
     // A counter also stops short if an earlier step is missing, and this step then has the earlier value.
     const isElsewhere = actual.some(({ event }) => event >= run.ownEvents || hasPredicate(trace, event, text));
     if (isElsewhere) return [];
+    const isCompound = /,| and | because /.test(skeletonOf(predicate));
     // In a run with a violation, the value may be the wrong one, whose absence would read like a fix.
     const omitsValue = actual.length === 0 && violationEvents(withoutFault).length > 0;
-    return { node, predicate: filled(omitsValue ? withAnyObject(predicate) : predicate), event: next.event };
+    return {
+      node,
+      predicate: filled(omitsValue ? withAnyObject(predicate) : predicate),
+      isCompound,
+      event: next.event,
+    };
   });
   const [last] = missing.sort((a, b) => b.event - a.event);
-  return last && { node: last.node, predicate: last.predicate };
+  return last && { node: last.node, predicate: last.predicate, isCompound: last.isCompound };
 }
 
 /** Returns the first step that `trace` lacks, of those that a node takes before its original crash. */
@@ -56,8 +64,8 @@ function predicatesOf(node: string, trace: Trace, end: number): string[] {
   return events.flatMap((event) => predicateOf(trace, event) ?? []).map(filled);
 }
 
-export function missingStepText({ node, predicate }: MissingStep): string {
-  return `${nodeText(node)} never ${predicate}`;
+export function missingStepText({ node, predicate, isCompound }: MissingStep): string {
+  return `${nodeText(node)} never ${isCompound ? 'reaches the step in which it ' : ''}${predicate}`;
 }
 
 function isRunning({ roles }: Milestones, node: string): boolean {

@@ -36,7 +36,10 @@ test.each([...quarterOf(pathScenarios()), 'two-channels-linearizable'])(
     const claims: string[] = [];
     for (const gesture of sampleOf(losses, IS_FULL ? 8 : 3)) {
       const trial = await tryWhatIf(original, gesture);
-      const step = /(?:^|\. )((?:The )?\S+) never ((?!decide|starts?[.,])[^.,]*)/.exec(trial?.text ?? '');
+      const step =
+        /(?:^|\. )((?:The )?\S+) never (?:reaches the step in which it )?((?!decide|starts?[.,])[^.,]*)/.exec(
+          trial?.text ?? '',
+        );
       if (trial === undefined || step === null) continue;
       const claim = `${step[1]} ${step[2]}`.toLowerCase();
       const { scenario } = trial.draft;

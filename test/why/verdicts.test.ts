@@ -44,12 +44,7 @@ function shownIn(trace: Trace): object {
 }
 
 const CASES: readonly (readonly [id: string, change: Change, kind: string, text: RegExp])[] = [
-  [
-    'canary-short',
-    crash('edge', 1_361),
-    'neutral',
-    /^The edge crashes, so 44 of 70 visits time out\.(?!.*5%).* only hides/,
-  ],
+  ['canary-short', crash('edge', 1_361), 'neutral', /^The edge crashes, so 44 of 70 visits time out\.(?!.*(5%|hides))/],
   ['canary-long', lose({ type: 'Install' }), 'neutral', /is lost, so .* never .*All 70 visits succeed/],
   ['two-generals', lose({}), 'neutral', / “attack at dawn” is lost, so Ada and Ben stay\..* the lesson’s failure\.$/],
   ['raft-election', crash('s5', 202), 'remedy', /^s5 crashes, but s4 is still the leader\. No term has two leaders\.$/],

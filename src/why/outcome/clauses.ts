@@ -8,6 +8,7 @@ import { missingStepText } from '../missing-step';
 import type { Baseline } from './baseline';
 import { clientsText } from './client-wording';
 import type { Relation } from './client-wording';
+import { failedOperations } from './judge';
 import type { Judgement } from './judge';
 import { nodesText } from './node-wording';
 import type { ObservedOutcome } from './outcome';
@@ -116,7 +117,11 @@ export function warningsOf(outcome: ObservedOutcome, judgement: Judgement, basel
   ];
 }
 
-function luckText(outcome: ObservedOutcome, judgement: Judgement, { writtenKind }: Baseline): string | undefined {
+function luckText(
+  outcome: ObservedOutcome,
+  judgement: Judgement,
+  { writtenKind, milestones }: Baseline,
+): string | undefined {
   const { safety, lacksRemedy } = outcome;
   const { grade, effect, hasHarm } = judgement;
   if (safety.kind === 'masked') return `This only hides a failure. Without the fault: ${safety.text}`;
@@ -124,6 +129,9 @@ function luckText(outcome: ObservedOutcome, judgement: Judgement, { writtenKind 
   const condition = safety.kind === 'gone' ? safety.recurrence?.condition : undefined;
   if (condition !== undefined) return `The failure recurs ${condition}`;
   if (effect?.hidesViolation === true && grade !== 'price' && judgement.upcoming === undefined) {
+    // If errors are a part of the failure, more errors do not hide it.
+    const oldErrors = failedOperations(milestones).filter(({ status }) => status === 'fail').length;
+    if (oldErrors > 0 && outcome.failures.some(({ count }) => count > oldErrors)) return undefined;
     if (writtenKind === 'failure') return 'This only hides the lesson’s failure';
     if (writtenKind === undefined) return 'This only hides the original failure';
   }

@@ -61,9 +61,8 @@ function failureWording(facts: Facts, failure: Result): Wording {
   const clauses = [
     failure.text,
     violation && recoveryText(violation),
-    goneText(facts),
     lostWriteText(facts),
-    news === undefined ? causeText(facts, isNew) : joined(facts, 'so', news),
+    ...(news === undefined ? causeClauses(facts, isNew) : [goneText(facts), joined(facts, 'so', news)]),
     ...others.map(({ text }) => text),
     remainingError(impact)?.text,
   ];
@@ -84,12 +83,18 @@ function goneText({
   return isPrevented && !hasAddedFault ? 'Another failure of the original run no longer occurs' : undefined;
 }
 
+function causeClauses(facts: Facts, isNew: boolean): Clauses {
+  const gone = goneText(facts);
+  if (gone === undefined || isNew || facts.cause === undefined) return [causeText(facts, isNew), gone];
+  return [`${facts.cause.text}, so the main failure of the original run does not occur`];
+}
+
 function causeText({ cause, baseline, violation }: Facts, isNew: boolean): string | undefined {
   if (cause === undefined) return undefined;
   if (isNew) return `This happens because ${cause.text}`;
   const old = violation && baseline.violationTexts[baseline.violated.indexOf(violation.id)];
   return old === violation?.text
-    ? `${cause.text}, but that does not change this result`
+    ? `${cause.text}, and the original run has this result too`
     : `${cause.text}. Without that fault: ${old}`;
 }
 
@@ -112,8 +117,9 @@ export function lostWriteText({ run, judgement, violation }: Facts): string | un
 export function recoveryText({ faultEnd }: JudgedViolation): string | undefined {
   if (faultEnd === undefined) return undefined;
   // The experiment restarts all nodes together, so it does not show which of them the recovery needs.
-  const areCrashes = faultEnd.faults.length > 1 && faultEnd.faults.every(({ kind }) => kind === 'crash');
-  const end = areCrashes ? 'the crashed nodes restart' : faultEndClause(faultEnd);
+  const down = faultEnd.faults.flatMap((fault) => (fault.kind === 'crash' ? nodeText(fault.node) : []));
+  const areCrashes = down.length > 1 && down.length === faultEnd.faults.length;
+  const end = areCrashes ? `all crashed nodes (${[...new Set(down)].join(', ')}) restart` : faultEndClause(faultEnd);
   if (!faultEnd.holdsAgain) return `This remains after ${end}`;
   return `This ends when ${end}${faultEnd.stillViolated.length > 0 ? ', but another guarantee is broken' : ''}`;
 }
@@ -132,7 +138,8 @@ function resultWording(facts: Facts): Wording {
 
   const rest =
     held && losesOnlyAcknowledgement(impact) ? { text: 'each other operation has the same result' } : undefined;
-  if (change !== undefined) return lead('so', change, ...others, rest, error, held, remedyCost(facts));
+  const failoverTime = impact.nodes?.kind === 'leader' ? time : undefined;
+  if (change !== undefined) return lead('so', change, ...others, rest, error, held, failoverTime ?? remedyCost(facts));
   if (held !== undefined && cause === undefined)
     return lead('so', { text: `In this run, ${held.text}`, label: held.text }, error, time ?? remedyCost(facts));
   if (time !== undefined) return lead('so', time, error, held);
@@ -141,6 +148,11 @@ function resultWording(facts: Facts): Wording {
   const duration = baseline.rule.properties.length === 0 ? durationResult(impact) : undefined;
   if (duration !== undefined) return lead(impact.nodes?.kind === 'same-but-latency' ? 'so' : 'but', duration, error);
   const same = unchangedResult(run.trace, impact);
+  const unfinished = judgement.violations.find(
+    ({ id, severity }) => severity === 'remark' && !baseline.violated.includes(id),
+  );
+  if (unfinished !== undefined && judgement.grade !== 'protected')
+    return lead('so', { ...unfinished, text: 'the work stays unfinished' }, same, held);
   return lead('but', { label: held?.text, ...same }, error, held);
 }
 
