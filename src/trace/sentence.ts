@@ -11,6 +11,8 @@ export interface Sentence {
   readonly kind: 'failure' | 'remedy' | 'neutral';
   /** The result in a few words, which a story writes at its ring. */
   readonly result?: string;
+  /** Set if an author has chosen the event but has not worded the result. The event's caption is then the label. */
+  readonly usesCaption?: true;
   /** The cause, as the verdict names it. */
   readonly highlight?: Highlight;
   /** The events of the scenario's notes, which explain its verdict. */

@@ -15,8 +15,8 @@ export function resultText(scene: Scene): string {
   const written = resultOf(sentence);
   if (written !== '' || scene.details.get(sentence.event) === undefined) return written;
   if (scene.columns.kind[sentence.event] === KIND.violation) return violationText(scene, sentence);
-  // A bundled model names its results. The ring's event may be unrelated, such as the arrival of a request that fails.
-  if (scene.info.header.show?.failures !== undefined) return '';
+  // A bundled model names its results. A generated ring may be at an unrelated event, such as a request's arrival.
+  if (scene.info.header.show?.failures !== undefined && sentence.usesCaption !== true) return '';
   const caption = mainClause(captionSourceIn(scene), [sentence.event]);
   // A truncated caption could state something else.
   return caption.length <= MAX_RESULT_CHARS ? caption : '';

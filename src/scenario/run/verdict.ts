@@ -7,7 +7,7 @@ import type { World } from '../../kernel/world';
 import { displayedDetail } from '../../trace/labels/violation';
 import type { Sentence } from '../../trace/lesson';
 import { find, matches } from '../../trace/match';
-import { kindOfFlags } from '../../trace/sentence';
+import { kindOfFlags, resultOf } from '../../trace/sentence';
 import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { bundledRemedyOf } from '../bundled-remedy';
@@ -43,6 +43,7 @@ export function findSentence({ verdict, notes }: Scenario, world: World, trace: 
     rule.nth === undefined ? matches(trace, rule) : find(trace, rule),
   );
   const highlight = verdict.highlight && findHighlight(verdict.highlight, trace, event, trace.length - 1);
+  const usesCaption = result === undefined && resultOf({ text }) === '' && trace.kind[event] !== KIND.violation;
   return {
     event,
     text,
@@ -50,6 +51,7 @@ export function findSentence({ verdict, notes }: Scenario, world: World, trace: 
     ...(highlight && { highlight }),
     ...(background && { background }),
     ...(result !== undefined && { result }),
+    ...(usesCaption && { usesCaption }),
     ...(noted.length > 0 && { noted }),
     ...(subjects.length > 0 && { subjects }),
   };

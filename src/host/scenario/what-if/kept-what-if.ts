@@ -135,7 +135,8 @@ async function keptVerdict(
     // A text that is too long loses the assumptions of the model first.
     text: text.length <= MAX_VERDICT_CHARS ? text : truncateText(found.outcome.bar!.text, MAX_VERDICT_CHARS),
     at: ruleFor(run.trace, event),
-    ...(result && { result }),
+    // An empty result is stored too, because a missing one defaults to the caption of the event.
+    ...(result !== undefined && { result }),
     ...(highlight && { highlight: keptHighlight(highlight, run.trace) }),
     ...(kind === 'failure' && { remedy: false }),
     ...(kind === 'neutral' && { neutral: true }),
