@@ -33,6 +33,8 @@ interface Pinned {
 interface Numbering {
   /** The step at which the run opens. */
   readonly first: number;
+  /** The last step, if the run is a lesson or hides its outcome. */
+  readonly ending?: number | undefined;
   stepOf(event: number): number;
 }
 
@@ -104,9 +106,13 @@ export function questionKey(index = 0): string {
   return `question ${index}`;
 }
 
-/** Decides the steps of a note for all views. A note without an event belongs to the first step. */
+/**
+ * Decides the steps of a note for all views. A note without an event belongs to the first step. If it is a reader's, it
+ * can state the answer to a lesson's question, so it waits for the ending.
+ */
 export function scriptNoteOf<N extends Pinned>(note: N, kind: ScriptNote<N>['kind'], steps: Numbering): ScriptNote<N> {
   const { event, until = event, highlight } = note;
+  if (event < 0 && kind === 'card' && steps.ending !== undefined) return { note, kind, highlight, step: steps.ending };
   if (event < 0) return { note, kind, highlight, step: steps.first, isGeneral: true };
   return { note, kind, highlight, step: steps.stepOf(event), lastStep: steps.stepOf(until) };
 }

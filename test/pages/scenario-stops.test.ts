@@ -9,7 +9,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { root } from '../bundled';
 import { bundledSide } from '../host/scenario-pair';
-import { hostedScenario, showHosted } from './bundled-run';
+import { hostedRun, hostedScenario, showHosted } from './bundled-run';
 import { sharedStage } from './harness';
 import type { Stage, View } from './harness';
 import { EDITOR, PLAYER, readToEnd } from './lesson-reader';
@@ -57,8 +57,8 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-function cli(command: string, ...options: string[]): string {
-  const args = [join(root, 'dist', 'cli.js'), command, 'own.scenario.yaml', ...options];
+function cli(...options: string[]): string {
+  const args = [join(root, 'dist', 'cli.js'), ...options];
   return execFileSync(process.execPath, args, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
 }
 
@@ -78,8 +78,12 @@ async function openEditor(text: string, info: Partial<HostedRun['info']> = {}, h
 
 async function openPlayer(text: string): Promise<void> {
   writeFileSync(join(folder, 'own.scenario.yaml'), text);
+  await openExport('own.scenario.yaml');
+}
+
+async function openExport(input: string): Promise<void> {
   rmSync(join(folder, 'own.html'), { force: true });
-  cli('export', '--out', 'own.html');
+  cli('export', input, '--out', 'own.html');
   player = await stage.browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
   await player.goto(pathToFileURL(join(folder, 'own.html')).href);
   await player.locator(PLAYER.text).first().waitFor();
@@ -101,8 +105,30 @@ test('notes on a range, a lane and the whole run have the same steps in each vie
     expect(screens.map(({ text }) => notesIn(text))).toEqual([...NOTES_BY_STEP, []]);
     expect(screens[0]!.text).toMatch(/Lane shop.*does not occur in this run/);
   }
-  const explained = NOTES_BY_STEP.map((_, k) => JSON.parse(cli('explain', '--step', String(k + 1), '--json')).notes);
+  const explained = NOTES_BY_STEP.map(
+    (_, k) => JSON.parse(cli('explain', 'own.scenario.yaml', '--step', String(k + 1), '--json')).notes,
+  );
   expect(explained).toEqual(NOTES_BY_STEP);
+});
+
+test('a lesson shows the readers’ notes on a lane and on the whole run only at its ending', async () => {
+  const texts = ['On the run.', 'On the lane.'];
+  const run = await hostedRun('reply-lost');
+  const cards = texts.map((text) => ({ event: -1, text, isInNotesFile: true as const }));
+  view = await stage.open({ scene: 'none', first: true, query: '&story&track-work', width: 924, height: 595 });
+  await showHosted(view, { ...run, notes: [...run.notes, ...cards] }, true);
+  await view.page.locator('.introduction:visible').first().waitFor();
+  const shownCards = view.page.locator('.lesson fl-note-card');
+  expect(await shownCards.count()).toBe(0);
+  await read(view.page, EDITOR);
+  await expect.poll(() => shownCards.count()).toBe(2);
+
+  const title = '# Notes <!-- faultline:/scenarios/ch8/reply-lost.scenario.yaml -->';
+  const file = [title, '## The whole run', texts[0], '## Lane shop', texts[1]].join('\n\n');
+  writeFileSync(join(folder, 'reply-lost.notes.md'), file);
+  await openExport('reply-lost');
+  const played = (await read(player, { ...PLAYER, text: '.column' })).map(({ text }) => notesIn(text));
+  expect([played.slice(0, -1).flat(), played.at(-1)]).toEqual([[], texts]);
 });
 
 test.each(['quorum-too-small', 'two-centres-count', 'paxos-stable-storage'])(
@@ -133,6 +159,8 @@ test.each([
   await expect.poll(() => view.announced()).toMatch(/Result, at step 7\. .*Verdict: .*twice/);
   await expectAfterKey(view.page, words, 'ArrowLeft', 'On the response.');
   await expectAfterKey(view.page, words, 'ArrowRight', 'Result, at step 7');
+  await view.press('ArrowRight');
+  await expectAfterKey(view.page, words, 'ArrowLeft', 'On the response.');
   await expectAfterKey(view.page, words, 'Home', 'On the lane.');
   await view.screenshot(`notes-${'hasCode' in info ? 'tabs' : 'column'}`);
 });

@@ -230,7 +230,7 @@ export class Player {
 
   /** Returns the step that shows a note of the current run. */
   stepOfNote(note: Note): number {
-    return scriptNote(this.open!, note).step;
+    return scriptNote(this.open!, note, this.#hasRule).step;
   }
 
   /** Returns undefined if this deck has no such page. */
@@ -472,10 +472,13 @@ export class Player {
 
   /** A what-if has no written text. A rule is not about one run, so it stays while the controls test it. */
   #scriptOf(open: OpenRun): Script<Note, Question> {
-    const { page, answers, whatIf, isControlled } = this;
-    const hasLesson = page?.lesson !== undefined;
-    const isLesson = hasLesson && whatIf === undefined;
-    return scriptOf(open, { answers, isLesson, hasEnding: isLesson || (hasLesson && isControlled) });
+    const { page, answers, whatIf } = this;
+    const isLesson = page?.lesson !== undefined && whatIf === undefined;
+    return scriptOf(open, { answers, isLesson, hasEnding: this.#hasRule });
+  }
+
+  get #hasRule(): boolean {
+    return this.page?.lesson !== undefined && (this.whatIf === undefined || this.isControlled);
   }
 
   #layOut(run: Run): ScaledRun {

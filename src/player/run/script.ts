@@ -22,7 +22,7 @@ export function scriptOf(open: OpenRun, reading: Reading): Script<Note, Question
     hasStops: reading.isLesson,
     hasIntroduction: reading.isLesson,
     ending: endingOf(open, reading),
-    notes: notes.filter(({ html }) => html !== '').map((note) => scriptNote(open, note)),
+    notes: notes.filter(({ html }) => html !== '').map((note) => scriptNote(open, note, reading.hasEnding)),
     questions: questions.map((question) => scriptQuestion(open, question, reading)),
     resultStep: open.point,
     result: open.point === undefined ? undefined : shownSentence(open.scene),
@@ -55,8 +55,9 @@ export function describeStep(
   return describeStop(script, stop, events.findLast((event) => event <= asked.lastShown) ?? asked.lastShown);
 }
 
-export function scriptNote({ run, stepOf }: OpenRun, note: Note): ScriptNote<Note> {
-  return scriptNoteOf(note, note.byline === undefined ? 'note' : 'card', { first: stepOf(run.start ?? -1), stepOf });
+export function scriptNote({ run, steps, stepOf }: OpenRun, note: Note, hasEnding: boolean): ScriptNote<Note> {
+  const numbering = { first: stepOf(run.start ?? -1), ending: hasEnding ? steps.length - 1 : undefined, stepOf };
+  return scriptNoteOf(note, note.byline === undefined ? 'note' : 'card', numbering);
 }
 
 function scriptQuestion(open: OpenRun, question: Question, { answers }: Reading): ScriptQuestion<Question> {

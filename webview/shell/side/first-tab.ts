@@ -176,10 +176,9 @@ export function createFirstTab(
   }
 
   function ownNotes(run: Run): Template {
-    const withoutStep = isAtRule(store) ? run.notes.filter(({ event }) => event < 0) : [];
     const isAsking = run.question !== undefined && currentStop(store, run).asked !== undefined;
     const ofStep = isAsking ? notesOfStep(store, run) : shownNotes(store, run);
-    const notes = [...ofStep, ...withoutStep].filter(({ isInNotesFile }) => isInNotesFile);
+    const notes = ofStep.filter(({ isInNotesFile }) => isInNotesFile);
     if (notes.length === 0) return nothing;
     const drawn = callout?.picture.checkVisibility({ visibilityProperty: true }) === true ? callout.note : undefined;
     return html`${notes.map((note) => html`<fl-note-card .note=${note} .isInDiagram=${note === drawn} .named=${nameNote(run.notes, run.notes.indexOf(note))}></fl-note-card>`)}`;

@@ -113,7 +113,7 @@ export function goToCards(store: Store, run: Run): void {
 export function moveToStop(store: Store, move: Move): boolean {
   const { run } = store;
   if (run === undefined || store.pairedSteps !== undefined) return false;
-  if (move === 'forward') return endsInStep(store, run);
+  if (move === 'forward') return isAtResult(store) || endsInStep(store, run);
   if (move === 'back' && isAtResult(store)) {
     store.goToStop(store.step);
     return true;
@@ -175,14 +175,15 @@ function scriptOf(store: Store, run: Run): Script<PinnedNote, PosedPrediction> {
   const result = isLoadingQuestion(run) ? undefined : shownSentence(run);
   // A filter can hide the first and the last steps.
   const first = isFirstStep(store) ? row - 1 : 0;
+  const last = isLastStep(store) ? row - 1 : rows - 1;
   return {
     first,
-    last: isLastStep(store) ? row - 1 : rows - 1,
+    last,
     hasStops: hasStops(run),
     // An introduction can describe the original setup.
     hasIntroduction: (isLesson(run) || hasAbout) && isWhatIf !== true,
     ending: endingOf(store, run),
-    notes: isLoadingQuestion(run) ? [] : scriptNotes(store, run, first),
+    notes: isLoadingQuestion(run) ? [] : scriptNotes(store, run, first, last),
     questions: scriptQuestions(store, run),
     resultStep: result && stepOf(store, result.event),
     result,
@@ -195,8 +196,10 @@ function endingOf(store: Store, run: Run): Script<PinnedNote, PosedPrediction>['
 }
 
 /** A note without an event can state the outcome, which a node's perspective hides. */
-function scriptNotes(store: Store, { notes, seenBy }: Run, first: number): ScriptNote<PinnedNote>[] {
-  const numbering = { first, stepOf: (event: number): number => stepOf(store, event) };
+function scriptNotes(store: Store, run: Run, first: number, last: number): ScriptNote<PinnedNote>[] {
+  const { notes, seenBy, visit } = run;
+  const ending = isLesson(run) || visit !== undefined ? last : undefined;
+  const numbering = { first, ending, stepOf: (event: number): number => stepOf(store, event) };
   return notes
     .filter((note) => note.isInNotesFile === true || (Boolean(note.text) && !isLinkNote(note)))
     .filter(({ event }) => !isNodeView(seenBy) || (event >= 0 && seenBy.knows(event)))
