@@ -5,7 +5,9 @@ import { storyFieldsOf } from '../scenario/run/story-writes';
 import { captionPhraseOf } from '../trace/labels/phrases';
 import { filled, literal, skeletonOf, template } from '../trace/labels/template';
 import type { Template } from '../trace/labels/template';
-import { startsWithVerb } from '../trace/labels/wording';
+import { nodeText, startsWithVerb } from '../trace/labels/wording';
+import { find } from '../trace/match';
+import { nodeOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
 import type { Lab } from './experiment';
 import { violationEvents } from './property';
@@ -14,6 +16,8 @@ export interface MissingStep {
   readonly node: string;
   /** What the node does in the run without the fault: `publishes “final”`. */
   readonly predicate: string;
+  /** Whether the predicate has several clauses, of which “never” would negate only the first. */
+  readonly isCompound?: boolean;
 }
 
 /**
@@ -33,12 +37,35 @@ export function findMissingStep(run: Milestones, trace: Trace, withoutFault: Tra
     // A counter also stops short if an earlier step is missing, and this step then has the earlier value.
     const isElsewhere = actual.some(({ event }) => event >= run.ownEvents || hasPredicate(trace, event, text));
     if (isElsewhere) return [];
+    const isCompound = /,| and | because /.test(skeletonOf(predicate));
     // In a run with a violation, the value may be the wrong one, whose absence would read like a fix.
     const omitsValue = actual.length === 0 && violationEvents(withoutFault).length > 0;
-    return { node, predicate: filled(omitsValue ? withAnyObject(predicate) : predicate), event: next.event };
+    return {
+      node,
+      predicate: filled(omitsValue ? withAnyObject(predicate) : predicate),
+      isCompound,
+      event: next.event,
+    };
   });
   const [last] = missing.sort((a, b) => b.event - a.event);
-  return last && { node: last.node, predicate: last.predicate };
+  return last && { node: last.node, predicate: last.predicate, isCompound: last.isCompound };
+}
+
+/** Returns the first step that `trace` lacks, of those that a node takes before its original crash. */
+export function stepBeforeCrash(node: string, trace: Trace, original: Trace): MissingStep {
+  const crash = Math.max(0, find(original, { kind: 'crash', node }));
+  const taken = new Set(predicatesOf(node, trace, trace.length));
+  const missing = predicatesOf(node, original, crash).find((each) => !taken.has(each));
+  return { node, predicate: missing ?? 'reaches the step of its original crash' };
+}
+
+function predicatesOf(node: string, trace: Trace, end: number): string[] {
+  const events = [...Array(end).keys()].filter((event) => nodeOf(trace, event) === node);
+  return events.flatMap((event) => predicateOf(trace, event) ?? []).map(filled);
+}
+
+export function missingStepText({ node, predicate, isCompound }: MissingStep): string {
+  return `${nodeText(node)} never ${isCompound ? 'reaches the step in which it ' : ''}${predicate}`;
 }
 
 function isRunning({ roles }: Milestones, node: string): boolean {

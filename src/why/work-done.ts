@@ -9,6 +9,8 @@ import type { Scenario } from '../scenario/scenario';
 import { find } from '../trace/match';
 import { KIND } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
+import { stepBeforeCrash } from './missing-step';
+import type { MissingStep } from './missing-step';
 
 interface Run {
   readonly scenario: Scenario;
@@ -83,6 +85,12 @@ export function untriggeredFault(run: Run, original: Run): FaultSpec | undefined
   return unmatchedIn(run).find((each) => keys.has(JSON.stringify(each)));
 }
 
+/** If that fault is a crash, returns the step that no longer leads to it. */
+export function skippedCrash(run: Run, original: Run): MissingStep | undefined {
+  const fault = nodesWithTriggeredCrash(run).length === 0 ? undefined : untriggeredFault(run, original);
+  return fault?.kind === 'crash' ? stepBeforeCrash(fault.node, run.trace, original.trace) : undefined;
+}
+
 /** Compares the first crash of each node that has a triggered crash in both scenarios. */
 export function movedCrash(run: Run, original: Run): MovedCrash | undefined {
   const oldNodes = nodesWithTriggeredCrash(original);
@@ -97,6 +105,6 @@ function nodesWithTriggeredCrash({ scenario }: Run): string[] {
   return scenario.world.faults.flatMap((fault) => (fault.kind === 'crash' && !('atUs' in fault) ? [fault.node] : []));
 }
 
-function unmatchedIn({ scenario, trace }: Run): FaultSpec[] {
+export function unmatchedIn({ scenario, trace }: Run): FaultSpec[] {
   return unmatchedFaults(scenario, trace).map(({ fault }) => scenario.world.faults[fault]!);
 }

@@ -110,7 +110,9 @@ async function checkCells(id: string, original: Opened, changed: Trial): Promise
     const moved = (await move(original, changed, positions)) ?? changed;
     if (isUnsafe(moved, original)) expect(result, where).toMatch(/^violation/);
     expect(moved.bar!.kind === 'failure', where).toBe(result.startsWith('violation'));
-    expect(moved.bar!.kind === 'remedy', where).toBe(isGreen);
+    // The track shows the design. The bar turns gray if the added fault causes an error or prevents some work.
+    const isHarmed = result.endsWith('harm') || /never|without a running/.test(moved.bar!.text);
+    if (!isGreen || !isHarmed) expect(moved.bar!.kind === 'remedy', `${where}: ${moved.bar!.text}`).toBe(isGreen);
   }
 }
 
@@ -168,13 +170,13 @@ describe('a changed run', () => {
     const changed = (await tryWhatIf(original, { do: 'lose', event: sendOf(original, 'Job') }))!;
     const { positions, result } = (await cellsOf(original, changed)).at(-1)!;
     expect(result).toBe('protected harm');
-    expect((await move(original, changed, positions))!.text).toContain('no longer publishes');
+    expect((await move(original, changed, positions))!.text).toContain('never publishes');
   });
 
   test('names the operation that times out despite a remedy', async () => {
     const original = await openBundled('reply-lost');
     const { bar } = (await move(original, original, [0, 1]))!;
-    expect(bar!.text).toBe('In this run, no order is charged twice. alice’s charge now times out.');
+    expect(bar!.text).toBe('alice’s charge now times out. No order is charged twice.');
   });
 
   test('of a latency lesson states the latency', async () => {

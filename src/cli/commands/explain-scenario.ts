@@ -1,34 +1,42 @@
 /** `faultline explain` for a scenario: prints why it violates an invariant, what prevents that, and its steps. */
+import { basename } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { baseName } from '../../base/relative-path';
 import type { SteppedRun } from '../../why/step-report';
 import { stepLine, stepReport, stepReportLines } from '../../why/step-report';
 import { runToEnd } from '../../base/job';
 import { bookFigureLine } from '../../notes/book/figure-line';
+import { originalsOf } from '../../notes/course/namesake';
 import { pinNote } from '../../notes/user/pins';
+import { sectionOfStep } from '../../rpc/note-section';
 import type { DesignChange, Suspect } from '../../rpc/why';
 import { runUnjudged } from '../../scenario/run/run';
 import { unmatchedProblems } from '../../scenario/run/unmatched';
 import { sameOutcomeOf } from '../../scenario/same-outcome';
 import type { Scenario } from '../../scenario/scenario';
 import { eventCaption } from '../../trace/labels/caption';
+import { sentenceOf } from '../../trace/lesson';
 import { labelOf } from '../../trace/trace';
 import { createLab } from '../../why/experiment';
 import { stateOutcome } from '../../why/outcome/wording';
 import { fileValues, hasParams } from '../../why/parameters';
-import { violationEvents } from '../../why/property';
+import { violationEvents, writtenVerdict } from '../../why/property';
 import { NO_REMEDIES } from '../../why/remedies';
 import { diagnose, reportFrom, whyLines, withRemedies } from '../../why/report';
 import type { WhyReport } from '../../why/report';
+import { runSections } from '../../why/run-sections';
 import { stepsOf } from '../../why/steps';
 import type { Steps } from '../../why/steps';
 import type { Args, Option } from '../args';
+import { gallery } from '../bundled';
 import { codeProblemText } from '../code-problems';
 import { EXIT, formatLines, inputError, printDiagnostic, reportProblems } from '../io';
 import type { ExitStatus, Io } from '../io';
 import { needsSearch } from '../needs-search';
 import { pagedLines } from '../paged';
 import { readScenario } from '../read-scenarios';
+import type { NamedScenario } from '../read-scenarios';
+import { withWhatIfVerdict } from '../run-verdict';
 
 export const STEP_OPTION: Option = {
   name: 'step',
@@ -43,6 +51,7 @@ const MAX_EARLY_BYTES = 6_000;
 
 interface Explained extends SteppedRun {
   readonly scenario: Scenario;
+  readonly source: NamedScenario;
 }
 
 export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
@@ -64,7 +73,7 @@ export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
     return inputError(io, `--step cannot be "${requested}"; ${range}`);
   }
   // The notes were written for the file's own run.
-  const run = { scenario, trace, steps, notes: overrides.length === 0 ? notes : [] };
+  const run = { source, scenario, trace, steps, notes: overrides.length === 0 ? notes : [] };
   const stopped = end.reason === 'error' || end.reason === 'limit' ? end.text : undefined;
   const first = stopped === undefined ? [] : [`The run ended early: ${stopped}`, ''];
   let printedLength = 0;
@@ -77,7 +86,9 @@ export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
     if (process.stderr.isTTY) printDiagnostic(io, `Searching for remedies, for up to ${REMEDY_SECONDS} s…`);
   };
   const { json, lines } =
-    step === undefined ? await explainRun(run, end.error !== undefined, printEarly) : explainStep(run, step);
+    step === undefined
+      ? await explainRun(run, end.error !== undefined, printEarly)
+      : explainStep(run, step, source.path);
   if (args.has('json')) await io.out(`${JSON.stringify({ ...json(), stopped }, undefined, 2)}\n`);
   else await io.out(pagedLines(lines(first), args).slice(printedLength));
   return end.error === undefined ? EXIT.ok : EXIT.wrongInput;
@@ -120,7 +131,7 @@ async function explainRun(run: Explained, hasCodeError: boolean, onDiagnosis: On
     }),
     *lines(first) {
       yield* first;
-      if (hasVerdict) yield* [...whyLines(report, steps), ...commandLines(run, report), ''];
+      if (hasVerdict) yield* [...whyLines(report, steps, verdictText(run)), ...commandLines(run, report), ''];
       if (isUnsearched) yield* ['Only this run has been checked. `faultline explore` searches for a failure.', ''];
       if (others.length > 0) yield 'Other violations, which --step explains';
       for (const event of others)
@@ -135,8 +146,17 @@ async function explainRun(run: Explained, hasCodeError: boolean, onDiagnosis: On
   };
 }
 
-function explainStep(run: Explained, step: number): Output {
+/** Returns the text of the result bar, for a bundled model. The report states the violation of any other run. */
+function verdictText({ source, scenario, trace }: Explained): string | undefined {
+  if (scenario.world.model.sources !== undefined) return undefined;
+  const judged = withWhatIfVerdict(source, trace);
+  return (judged === trace ? writtenVerdict(scenario, trace) : sentenceOf(judged))?.text;
+}
+
+function explainStep(run: Explained, step: number, path: string): Output {
   const { steps } = run;
+  const see = chapterNoteOf(run, step, path);
+  const chapterLines = see === undefined ? [] : ['', `Chapter note: faultline notes ${see}`];
   const report = runToEnd(stepReport(run, step));
   const { why, answer, notes, nodes } = report;
   return {
@@ -145,10 +165,17 @@ function explainStep(run: Explained, step: number): Output {
       ...(why === undefined ? { causes: [], remedies: [] } : reportJson(run, why)),
       chain: answer.sentences.map(({ event, text }) => ({ step: steps.stepOf(event), event, text })),
       notes,
+      see,
       nodes,
     }),
-    lines: (first) => [...first, ...stepReportLines(run, report)],
+    lines: (first) => [...first, ...stepReportLines(run, report), ...chapterLines],
   };
+}
+
+function chapterNoteOf({ scenario, trace, steps }: Explained, step: number, path: string): string | undefined {
+  const sections = runSections(scenario, trace, originalsOf(gallery(), basename(path), scenario));
+  const notes = scenario.notes.map((note) => pinNote(note, trace));
+  return sectionOfStep(notes, sections, steps.eventsOf(step));
 }
 
 function stepJson(steps: Steps, step: number): object {

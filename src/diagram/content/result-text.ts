@@ -15,16 +15,21 @@ export function resultText(scene: Scene): string {
   const written = resultOf(sentence);
   if (written !== '' || scene.details.get(sentence.event) === undefined) return written;
   if (scene.columns.kind[sentence.event] === KIND.violation) return violationText(scene, sentence);
+  // A bundled model names its results. A generated ring may be at an unrelated event, such as a request's arrival.
+  if (scene.info.header.show?.failures !== undefined && sentence.usesCaption !== true) return '';
   const caption = mainClause(captionSourceIn(scene), [sentence.event]);
   // A truncated caption could state something else.
   return caption.length <= MAX_RESULT_CHARS ? caption : '';
 }
 
-/** The name alone would mislead: that of an invariant says what should hold, and that of a finding what has happened. */
+/** An id alone would mislead: that of an invariant says what should hold, and that of a finding what has happened. */
 function violationText(scene: Scene, { event, kind }: Sentence): string {
   if (recovers(scene, event)) return 'the run ends here';
   const { columns, info } = scene;
-  const name = columns.labels[columns.label[event]!]!.replace(/(?<=\p{L})[-_](?=\p{L})/gu, ' ');
+  const id = columns.labels[columns.label[event]!]!;
+  const { failures = {} } = info.header.show ?? {};
+  if (Object.hasOwn(failures, id)) return truncatedLine(failures[id]!, MAX_RESULT_CHARS);
+  const name = id.replace(/(?<=\p{L})[-_](?=\p{L})/gu, ' ');
   if (info.header.model !== undefined) return truncatedLine(`violates “${name}”`, MAX_RESULT_CHARS);
   // A recording can name the anomaly instead of the invariant, as in “two leaders”.
   return truncatedLine(`${kind === 'failure' ? 'violation' : 'finding'}: ${name}`, MAX_RESULT_CHARS);

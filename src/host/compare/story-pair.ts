@@ -9,16 +9,15 @@ import { mapPair } from '../../base/pair';
 import type { Pair } from '../../base/pair';
 import { CHANGE } from '../../trace/compare/compare';
 import type { RunComparison } from '../../trace/compare/compare';
-import { sentenceOf, withSentence } from '../../trace/lesson';
+import { sentenceOf } from '../../trace/lesson';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { writtenVerdict } from '../../why/property';
 import { outcomeWithTrace } from '../scenario/run/outcomes';
-import { outcomeSentence } from '../scenario/run/outcome-sentence';
 import type { Cancellation } from '../slices';
 import { newRun } from '../view/feed';
 import type { LiveRun } from '../view/feed';
-import { readStory, storyOf } from '../view/story';
+import { storyOf } from '../view/story';
 
 export interface PreparedPair {
   readonly runs: Pair<LiveRun>;
@@ -27,16 +26,18 @@ export interface PreparedPair {
 
 /** Resolves to undefined if a run is a recording, has no story, or is too long for a story. */
 export async function prepareStoryPair(
-  originals: Pair<LiveRun>,
+  runs: Pair<LiveRun>,
+  originals: Pair<LiveRun | undefined>,
   names: Pair<string>,
   comparison: RunComparison,
   cancellation: Cancellation,
 ): Promise<PreparedPair | undefined> {
-  if (!originals.every(({ scenario, trace }) => scenario !== undefined && trace.length <= MAX_PAIRED_EVENTS))
+  if (!runs.every(({ scenario, trace }) => scenario !== undefined && trace.length <= MAX_PAIRED_EVENTS))
     return undefined;
-  const [left, right] = [readOnlyCopy(originals[0]), readOnlyCopy(originals[1])];
-  left.trace = await pairedTrace(left, undefined, cancellation);
-  right.trace = await pairedTrace(right, isVariantOf(right, left) ? left : undefined, cancellation);
+  const [left, right] = [readOnlyCopy(runs[0]), readOnlyCopy(runs[1])];
+  const judgedAgainst = originals[1] ?? (isVariantOf(right, left) ? runs[0] : undefined);
+  if (needsVerdict(left, originals[0])) left.trace = await pairedTrace(left, originals[0], cancellation);
+  if (needsVerdict(right, originals[1])) right.trace = await pairedTrace(right, judgedAgainst, cancellation);
   left.keptEvents = counterpartsOf(right, comparison.rowOfRight, comparison.ofLeft, comparison);
   right.keptEvents = counterpartsOf(left, comparison.rowOfLeft, comparison.ofRight, comparison);
   if (!(await hasShortStory(left)) || !(await hasShortStory(right))) return undefined;
@@ -54,6 +55,12 @@ export async function prepareStoryPair(
   return { runs: await withSharedLanes([left, right]), info: { sides, isRelated: isRelated(left, right) } };
 }
 
+/** An unchanged run with a result keeps the sentence and the colour of its single view. */
+function needsVerdict({ trace }: LiveRun, original: LiveRun | undefined): boolean {
+  const hasResult = sentenceOf(trace) !== undefined || trace.kind.subarray(0, trace.length).includes(KIND.violation);
+  return original !== undefined || !hasResult;
+}
+
 /** A view offers no what-if for a run of the kind `trace`. */
 export function asReadOnly({ info }: LiveRun): LiveRun['info'] {
   return { ...info, kind: 'trace', readOnly: true };
@@ -64,22 +71,11 @@ function readOnlyCopy(run: LiveRun): LiveRun {
   return { ...run, number, info, ghost: undefined };
 }
 
-/** Returns the trace of one side. Without a written verdict, its sentence is a violation, a remedy or its outcome. */
+/** Returns the trace of one side. Its sentence is its verdict. */
 async function pairedTrace(run: LiveRun, original: LiveRun | undefined, cancellation: Cancellation): Promise<Trace> {
   const { scenario, trace } = run;
-  const kind = sentenceOf(trace)?.kind;
-  const keepsSentence = writtenVerdict(scenario!, trace) !== undefined || kind === 'remedy' || kind === 'neutral';
-  if (keepsSentence || trace.length === 0) return trace;
-  const found = await outcomeWithTrace(run, original, cancellation);
-  if (found === undefined) return trace;
-  const hasViolation = trace.kind.subarray(0, trace.length).includes(KIND.violation);
-  if (hasViolation || sentenceOf(found.trace) !== undefined) return found.trace;
-  const { outcome } = found;
-  const sentence = outcomeSentence(found);
-  // The ring must not add a step to the story.
-  const event = (await readStory(found.trace, [])).lastIndexOf(0, sentence.event);
-  if (event < 0) return found.trace;
-  return withSentence(trace, { ...sentence, event, text: [sentence.text, ...outcome.assumptions].join(' ') });
+  if (writtenVerdict(scenario!, trace) !== undefined) return trace;
+  return (await outcomeWithTrace(run, original, cancellation))?.trace ?? trace;
 }
 
 /** An outcome can refer to the other run only if both have the same protocol and the same operations. */

@@ -106,6 +106,8 @@ interface OperationSpec {
   readonly args: ParamSpecs;
   /** A read that passes `rows` to `ctx.return`, so that later operations of the workload can depend on it. */
   readonly returnsRows?: true;
+  /** Set if a successful result only describes the run, such as its slowest node. A what-if does not compare it. */
+  readonly returnsDiagnostic?: true;
 }
 
 /** An argument of a Byzantine behaviour: one of the choices for each of some nodes, or a list of nodes. */
@@ -225,8 +227,14 @@ export interface Invariant {
   readonly summary: string;
   /** What a run without a violation shows, as a clause without jargon: `no order is charged twice`. */
   readonly held?: string;
+  /** The label of the result: `write skew`. It must be true for every violation. Required in a bundled model. */
+  readonly failure?: string;
+  /** The chapter note on the failure, as `chapter/page#heading` or `chapter/page`. Required in a bundled model. */
+  readonly see?: string;
   /** Set if a violation is only unfinished work, such as a replica that is behind. */
   readonly isLiveness?: true;
+  /** Set if a violation loses an acknowledged write. A verdict names it even after another violation. */
+  readonly isDurability?: true;
   /** Checked after every step that changed something, or only when the run is over. */
   readonly when: 'always' | 'end';
   /** What the real protocol needs to guarantee it, if no design choice says so. Full sentences that name no node. */
@@ -303,6 +311,8 @@ export interface Model {
   readonly chapter: string;
   /** The primary source it follows, with section. */
   readonly source: string;
+  /** The overview in the chapter notes, as `chapter/page#heading` or `chapter/page`. Required in a bundled model. */
+  readonly see?: string;
   readonly summary: string;
   /** The files of a user-written protocol. Bundled models have none. */
   readonly sources?: {

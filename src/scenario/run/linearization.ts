@@ -9,6 +9,7 @@ import type { EffectOrder, Sentence } from '../../trace/lesson';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import type { Scenario } from '../scenario';
+import { FAILURE_WORDS } from './failure-words';
 import { findNotLinearizable, linearizabilityCheckOf } from './not-linearizable';
 
 /** The check runs in one piece, so it is limited to the size of a story. The *Operations* pane checks longer runs. */
@@ -20,7 +21,10 @@ const MAX_EVENTS = 10_000;
 export function linearizabilitySentence(scenario: Scenario, trace: Trace): Sentence | undefined {
   const named = trace.length > MAX_EVENTS ? undefined : linearizabilityCheckOf(scenario);
   const violation = named && findNotLinearizable(named, trace, MAX_STATES);
-  return violation && { event: violation.event, text: asSentence(violation.text), kind: 'failure' };
+  if (violation === undefined) return undefined;
+  const sentence: Sentence = { event: violation.event, text: asSentence(violation.text), kind: 'failure' };
+  const isBundled = scenario.world.model.sources === undefined;
+  return isBundled ? { ...sentence, result: FAILURE_WORDS.linearizable.failure } : sentence;
 }
 
 /** Returns undefined if the model's operations have no specification, or if the check exceeds its limits. */

@@ -21,14 +21,20 @@ export interface Operation {
   /** The client, the name and the arguments. */
   readonly signature: string;
   readonly invokedUs: number;
+  /** Its response, or else its invocation. */
+  event: number;
   /** `timeout`: a timer ended it with an unknown result. `crashed`: the client crashed while it waited. */
   status: OperationStatus | 'timeout' | 'unanswered' | 'crashed';
   /** Whether a timer ended it, and not a response. */
   isExpired?: boolean;
+  /** The number of requests that its client has repeated after a timeout. */
+  retries?: number;
   returnedUs?: number;
   result?: Plain | undefined;
   /** The caption of a response with a result, or of one without a request. Only the first operations have one. */
   caption?: string;
+  /** The label of the arrow that brings the result. */
+  reply?: string | undefined;
   /** The label of a result that the model's captions omit, such as `timestamp 3`. */
   minorResult?: string | undefined;
   /** The caption of the invocation, if the workload computes an argument from a read. */
@@ -48,6 +54,7 @@ interface Milestone {
   readonly id: string;
   readonly text: string;
   readonly atUs: number;
+  readonly event: number;
 }
 
 export interface Milestones {
@@ -96,12 +103,12 @@ export function* continuedMilestones(scenario: Scenario): Generator<void, Milest
   };
 }
 
-export function milestonesOf({ nodes, untilUs, workload }: WorldSpec, trace: Trace): Milestones {
+export function milestonesOf({ model, nodes, untilUs, workload }: WorldSpec, trace: Trace): Milestones {
   const roles: RoleChange[] = [];
   const currentRoles = new Map<string, string | undefined>();
   const [decisions, violations] = [new Map<string, Milestone>(), new Map<string, Milestone>()];
   const addFirst = (found: Map<string, Milestone>, id: string, event: number): void => {
-    if (!found.has(id)) found.set(id, { id, text: eventCaption(trace, event), atUs: trace.t[event]! });
+    if (!found.has(id)) found.set(id, { id, text: eventCaption(trace, event), atUs: trace.t[event]!, event });
   };
   const addRole = (event: number, role: string | undefined): void => {
     const node = nodes[trace.node[event]!]!;
@@ -122,6 +129,7 @@ export function milestonesOf({ nodes, untilUs, workload }: WorldSpec, trace: Tra
   }
   return {
     operations: operationsOf(
+      model,
       trace,
       workload.filter(({ readPlus }) => readPlus),
     ),
@@ -139,34 +147,48 @@ export function milestonesOf({ nodes, untilUs, workload }: WorldSpec, trace: Tra
 }
 
 /** `computed` are the items of the workload that have an argument from a read. */
-function operationsOf(trace: Trace, computed: WorldSpec['workload']): Operation[] {
+function operationsOf(model: WorldSpec['model'], trace: Trace, computed: WorldSpec['workload']): Operation[] {
   const operations: Operation[] = [];
   const open = new Map<number, Operation>();
   /** The lanes that have sent a message since their last response. */
   const requesting = new Set<number>();
-  const { kind, node, t, length } = trace;
+  /** The latest operation of each lane, and the type of its latest request. */
+  const latest = new Map<number, { readonly operation: Operation; type?: number }>();
+  const { kind, node, label, t, length } = trace;
+  const countRetry = (send: number): void => {
+    const current = latest.get(node[send]!);
+    if (current?.operation.status !== 'unanswered') return;
+    const isRetry = current.type === label[send] && kind[triggerOf(trace, send)] === KIND.timer;
+    if (isRetry) current.operation.retries = (current.operation.retries ?? 0) + 1;
+    current.type = label[send]!;
+  };
   for (let i = 0; i < length; i++) {
-    if (kind[i] === KIND.send) requesting.add(node[i]!);
-    else if (kind[i] === KIND.invoke) {
+    if (kind[i] === KIND.send) {
+      requesting.add(node[i]!);
+      countRetry(i);
+    } else if (kind[i] === KIND.invoke) {
       const { op, f, key, value } = trace.detail(i) as EventDetails['invoke'];
       const client = nodeOf(trace, i);
       const signature = JSON.stringify([client, f, key, value]);
       const isComputed =
         operations.length < MAX_CAPTIONS && computed.some((item) => item.client === client && item.op === f);
       const request = isComputed && { request: eventCaption(trace, i) };
-      operations.push({ client, name: f, signature, invokedUs: t[i]!, status: 'unanswered', ...request });
+      operations.push({ client, name: f, signature, invokedUs: t[i]!, event: i, status: 'unanswered', ...request });
       open.set(op, operations.at(-1)!);
+      latest.set(node[i]!, { operation: operations.at(-1)! });
     } else if (kind[i] === KIND.return) {
-      const { op, status, result } = trace.detail(i) as EventDetails['return'];
+      const { op, f, status, result: returned } = trace.detail(i) as EventDetails['return'];
+      const result = status === 'ok' && model.operations[f]?.returnsDiagnostic ? undefined : returned;
       const operation = open.get(op);
       open.delete(op);
       const isLocal = !requesting.delete(node[i]!);
       if (operation === undefined || (operation.status === 'crashed' && status === 'unknown')) continue;
       operation.isExpired = kind[triggerOf(trace, i)] === KIND.timer;
       const isTimeout = status === 'unknown' && operation.isExpired;
-      Object.assign(operation, { status: isTimeout ? 'timeout' : status, result, returnedUs: t[i]! });
+      Object.assign(operation, { status: isTimeout ? 'timeout' : status, result, returnedUs: t[i]!, event: i });
       if (operations.length > MAX_CAPTIONS) continue;
       if (result !== undefined || (isLocal && hasPhrase(trace, i))) operation.caption = eventCaption(trace, i);
+      if (result !== undefined) operation.reply = replyLabel(trace, i);
       if (result !== undefined && hasEmptyCaption(trace, i))
         operation.minorResult = phraseTextOf(trace, i) || undefined;
     } else if (kind[i] === KIND.crash) {
@@ -174,6 +196,12 @@ function operationsOf(trace: Trace, computed: WorldSpec['workload']): Operation[
     }
   }
   return operations;
+}
+
+function replyLabel(trace: Trace, response: number): string | undefined {
+  const trigger = triggerOf(trace, response);
+  const send = trace.kind[trigger] === KIND.deliver ? trace.partner[trigger]! : -1;
+  return send < 0 ? undefined : phraseTextOf(trace, send) || undefined;
 }
 
 function hasPhrase(trace: Trace, event: number): boolean {

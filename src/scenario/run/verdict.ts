@@ -7,10 +7,11 @@ import type { World } from '../../kernel/world';
 import { displayedDetail } from '../../trace/labels/violation';
 import type { Sentence } from '../../trace/lesson';
 import { find, matches } from '../../trace/match';
-import { kindOfFlags } from '../../trace/sentence';
+import { kindOfFlags, resultOf } from '../../trace/sentence';
 import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { bundledRemedyOf } from '../bundled-remedy';
+import { bundledSentence } from '../bundled-verdict';
 import { FAILURE_KINDS } from '../scenario';
 import type { Expectation, Scenario, ScenarioNote } from '../scenario';
 import { startJudging } from './expect';
@@ -42,6 +43,7 @@ export function findSentence({ verdict, notes }: Scenario, world: World, trace: 
     rule.nth === undefined ? matches(trace, rule) : find(trace, rule),
   );
   const highlight = verdict.highlight && findHighlight(verdict.highlight, trace, event, trace.length - 1);
+  const usesCaption = result === undefined && resultOf({ text }) === '' && trace.kind[event] !== KIND.violation;
   return {
     event,
     text,
@@ -49,6 +51,7 @@ export function findSentence({ verdict, notes }: Scenario, world: World, trace: 
     ...(highlight && { highlight }),
     ...(background && { background }),
     ...(result !== undefined && { result }),
+    ...(usesCaption && { usesCaption }),
     ...(noted.length > 0 && { noted }),
     ...(subjects.length > 0 && { subjects }),
   };
@@ -61,12 +64,7 @@ function subjectsOf({ at, highlight }: ScenarioNote, trace: Trace): readonly num
 
 /** Returns the verdict of the bundled remedy that has the same run, if there is one. */
 export function bundledRemedySentence({ spec, over }: World, trace: Trace): Sentence | undefined {
-  const remedy = bundledRemedyOf(spec);
-  if (remedy === undefined || over?.reason === 'limit' || hasUnexpectedViolation(trace, [])) return undefined;
-  const { at, text, result, isNeutral } = remedy;
-  const kind = isNeutral ? 'neutral' : 'remedy';
-  const event = find(trace, at);
-  return event < 0 ? undefined : { event, text, kind, ...(result !== undefined && { result }) };
+  return bundledRemedyOf(spec) === undefined || over?.reason === 'limit' ? undefined : bundledSentence(spec, trace);
 }
 
 /** Without a verdict, a diagram concludes with its first violation. Returns the expected one, if that is a later one. */

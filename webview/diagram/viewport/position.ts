@@ -2,6 +2,7 @@
  * Positions the viewport. It follows the current step, and keeps the same content in view when the layout, the run or
  * the viewport size changes.
  */
+import { endingEventOf } from '../../../src/diagram/content/ring-event';
 import { shownSentence } from '../../../src/diagram/content/sentence';
 import { pointOf } from '../../../src/diagram/frame/mark-positions';
 import { eventsBetween, timeAt, yOf, yOfTime } from '../../../src/diagram/layout/axis';
@@ -25,6 +26,8 @@ export interface ViewportPosition {
   keepInView(oldAlongPx: number, render: () => void): boolean;
   /** Returns the view state, with the row height adjusted to fit the story. */
   effectiveView(): ViewState;
+  /** Scrolls to the result again after the rows have moved. Does nothing before the ending. */
+  revealEnding(): void;
   /** Scrolls a lane into view. */
   showLane(node: number): void;
   /** Saves the scroll position in the view state, so that it survives a reload. */
@@ -63,6 +66,8 @@ export function createViewportPosition({
   state,
 }: PositionOptions): ViewportPosition {
   let shownStep = -1;
+  /** An ending shares its event with the last step. */
+  let showsEnding = false;
   /** Scroll position to restore after a reload. */
   let pendingScroll =
     store.view.top > 0 || store.view.topOffsetPx !== 0
@@ -76,11 +81,14 @@ export function createViewportPosition({
       if (store.run !== state.run) changeRun();
       if (state.run === undefined || state.axis === undefined || !layout(state.run, state.axis)) return false;
       restore();
-      if (shownStep !== store.step) follow();
+      if (shownStep !== store.step || showsEnding !== isAtEnding(store)) follow();
       return true;
     },
     keepInView,
     effectiveView,
+    revealEnding() {
+      if (showsEnding) follow();
+    },
     showLane,
     saveScroll,
     zoomAround: (at) => void (zoomAt = at),
@@ -211,6 +219,7 @@ export function createViewportPosition({
     camera.moveTo(yOf(state.axis, Math.min(top, state.run.columns.length - 1)) + offsetPx);
     camera.moveAcross(left);
     shownStep = store.step;
+    showsEnding = isAtEnding(store);
   }
 
   function saveScroll(): void {
@@ -228,6 +237,7 @@ export function createViewportPosition({
     if (axis === undefined || run === undefined || store.step >= run.columns.length) return;
     const first = shownStep < 0;
     shownStep = store.step;
+    showsEnding = isAtEnding(store);
     const height = camera.alongPx;
     const point = pointOf({ axis, lanes, scene: run, crowded }, store.step);
     const from = camera.target;
@@ -237,8 +247,9 @@ export function createViewportPosition({
     else if (y < height * FOLLOW_START) target = point.y - height * FOLLOW_START;
     else if (y > height * FOLLOW_END) target = point.y - height * FOLLOW_END;
     // The result of an ending can be far above its last step.
-    const result = isAtEnding(store) ? shownSentence(run) : undefined;
-    const resultY = result === undefined ? Infinity : yOf(axis, result.event);
+    const result = showsEnding ? shownSentence(run) : undefined;
+    const ring = result && endingEventOf({ scene: run, axis }, result.event);
+    const resultY = ring === undefined ? Infinity : yOf(axis, ring);
     // The result goes to the lower part of the view, because its cause is above it.
     if (resultY - target < height * FOLLOW_START) target = resultY - height * FOLLOW_END;
     target = Math.max(0, Math.min(target, camera.totalPx - height));
@@ -248,7 +259,7 @@ export function createViewportPosition({
         saveScroll();
       } else if (target !== from || from === camera.along) camera.glideTo(target);
     }
-    showLane(run.columns.node[store.step]!);
+    showLane(run.columns.node[ring ?? store.step]!);
   }
 
   function showLane(node: number): void {

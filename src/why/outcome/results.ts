@@ -1,0 +1,139 @@
+/** The results that a verdict can state: what has changed for the clients and the nodes, and what has not. */
+import { formatMoment } from '../../base/time';
+import type { Milestones } from '../../scenario/run/milestones';
+import { operationText } from '../../scenario/run/operation-wording';
+import { captionSourceOf, mainClause } from '../../trace/labels/caption';
+import { listText, nodeText } from '../../trace/labels/wording';
+import { MAX_RESULT_CHARS } from '../../trace/sentence';
+import type { Trace } from '../../trace/trace';
+import { missingStepText } from '../missing-step';
+import type { MissingStep } from '../missing-step';
+import { clientLabel, clientsText } from './client-wording';
+import type { Relation } from './client-wording';
+import { clientDifferences, differencesOf, isTime, responseUs, slowestSuccess } from './clients';
+import type { ClientDifference } from './clients';
+import type { Impact } from './impact';
+import { nodesText } from './node-wording';
+import { leadersOf } from './nodes';
+
+export interface Result {
+  /** A clause. */
+  readonly text: string;
+  /** The words at the ring. Default: `text`. */
+  readonly label?: string | undefined;
+  /** Undefined if the result is that something does not happen. */
+  readonly event?: number | undefined;
+  /** The client whose additional retry explains the result. */
+  readonly retrying?: string | undefined;
+}
+
+/** Returns the changes other than durations, largest first. */
+export function changedResults(trace: Trace, impact: Impact, relation: Relation): Result[] {
+  const { after, clients, missingStep, lacksDecision } = impact;
+  const responses = clients.filter(({ kind }) => !isTime(kind));
+  const ofClients = clientResult(responses, after, relation);
+  const ofNodes = nodeResult(trace, impact);
+  const step = missingStep && stepResult(missingStep);
+  if (ofClients === undefined) return [ofNodes ?? step ?? []].flat();
+  if (lacksDecision) return [ofClients, ofNodes!];
+  if (step === undefined) return [ofClients];
+  // Fewer errors would read as good news, although the work that causes them is missing.
+  const isBenefit = responses.every(({ kind, isWorse }) => !isWorse && kind !== 'value');
+  return isBenefit ? [step, ofClients] : [ofClients, step];
+}
+
+function stepResult(step: MissingStep): Result {
+  const text = missingStepText(step);
+  return { text, label: text.length <= MAX_RESULT_CHARS ? text : `${nodeText(step.node)} does not finish its work` };
+}
+
+export function clientResult(
+  differences: readonly ClientDifference[],
+  { untilUs }: Milestones,
+  relation: Relation,
+): Result | undefined {
+  const [largest] = differences;
+  if (largest === undefined) return undefined;
+  const { client, status, retries = 0, event, invokedUs = 0, returnedUs = invokedUs } = largest.example.after ?? {};
+  const times = { untilUs, limitUs: undefined };
+  return {
+    text: clientsText(differences, times, relation),
+    label: clientLabel(largest, times),
+    retrying: status === 'ok' && retries > (largest.example.before?.retries ?? 0) ? client : undefined,
+    event: returnedUs <= untilUs ? event : undefined,
+  };
+}
+
+function nodeResult(trace: Trace, { after, nodes, clients }: Impact): Result | undefined {
+  switch (nodes?.kind) {
+    case 'leader': {
+      // Whether a former leader has stepped down by the end matters less than a duration or a violation.
+      const keepsLeader = nodes.after.some((node) => nodes.before.includes(node));
+      if (keepsLeader && clients.length + after.violations.length > 0) return undefined;
+      const [only, ...others] = leadersOf(after);
+      if (only?.atUs === 0 && others.length === 0) return { text: `${nodeText(only.node)} remains the ${only.role}` };
+      const [text, leader] = [nodesText(nodes), leaderResult(after)];
+      return nodes.after.length === 0 ? { text, label: `no ${nodes.role} is running` } : { ...leader, text };
+    }
+    case 'decision':
+      return decisionResult(trace, after, nodes.event);
+    case 'undecided': {
+      const [label, others] = [nodesText(nodes), decisionResult(trace, after)];
+      return { text: others === undefined ? label : `${label}, while ${others.text}`, label };
+    }
+    case 'role':
+      return { text: nodesText(nodes) };
+    default:
+      return undefined;
+  }
+}
+
+function leaderResult(run: Milestones): Omit<Result, 'text'> | undefined {
+  const leaders = leadersOf(run);
+  const last = leaders.at(-1);
+  const verb = leaders.length === 1 ? 'is' : 'each act as';
+  const names = listText(leaders.map(({ node }) => nodeText(node)));
+  return last && { label: `${names} ${verb} the ${last.role}`, event: last.event };
+}
+
+/** Names all nodes that make the decision of `event`, by default the last one. */
+function decisionResult(trace: Trace, { decisions, untilUs }: Milestones, event?: number): Result | undefined {
+  const events = decisions.filter(({ atUs }) => atUs <= untilUs).map((each) => each.event);
+  const main = event ?? events.at(-1);
+  if (main === undefined) return undefined;
+  return { text: mainClause(captionSourceOf(trace), [...new Set([main, ...events])]), event: main };
+}
+
+/** Returns an error that both runs have. An old interruption is omitted, because it would read as the new fault's. */
+export function remainingError({ after, pairs }: Impact): Result | undefined {
+  const changed = pairs.filter((pair) => !differencesOf(pair).every(isTime));
+  const omitted = new Set(['ok', 'crashed', ...changed.map((pair) => pair.after?.status)]);
+  // The other operations stay, so that the ordinals and totals are those of the run.
+  const operations = after.operations.map((each) =>
+    omitted.has(each.status) ? { ...each, status: 'ok' as const } : each,
+  );
+  const errors = clientDifferences({ ...after, operations }, undefined);
+  return clientResult(errors.slice(0, 1), after, 'unchanged');
+}
+
+/** Returns the longest response time. */
+export function durationResult({ after, nodes }: Impact): Result | undefined {
+  const slowest = slowestSuccess(after);
+  if (slowest === undefined) return undefined;
+  const [subject, time] = [operationText(slowest), formatMoment(responseUs(slowest))];
+  const label = `${subject} takes ${time}`;
+  const isChanged = nodes?.kind === 'same-but-latency';
+  const text = isChanged ? `${label} instead of ${formatMoment(nodes.beforeUs)}` : `${subject} still takes ${time}`;
+  return { text, label, event: slowest.event };
+}
+
+export function unchangedResult(trace: Trace, { after, nodes }: Impact): Result {
+  if (nodes?.kind === 'same-leader') return { ...leaderResult(after), text: nodesText(nodes) };
+  const decision = nodes?.kind === 'same-decisions' ? decisionResult(trace, after) : undefined;
+  if (decision !== undefined) return { ...decision, text: `${decision.text} as before`, label: decision.text };
+  const operations = after.operations.filter(({ invokedUs }) => invokedUs <= after.untilUs);
+  if (operations.length === 0) return { text: 'the run has no new failure', label: 'no new failure' };
+  const [first] = operations;
+  if (operations.length === 1 && first!.status === 'ok') return { text: `${operationText(first!)} still succeeds` };
+  return { text: 'each operation has the same result' };
+}
