@@ -76,6 +76,8 @@ export interface ReadOptions {
   readonly reportOnly?: boolean;
   /** 1-based number of the execution to read. */
   readonly execution?: number;
+  /** Reads all branches of that execution's sequence diagram, unless they are too large for Mermaid. */
+  readonly isWhole?: boolean;
   /** File name, used as the title of a trace that has none. */
   readonly fileName?: string;
 }

@@ -2,7 +2,8 @@
  * Associates an execution of a Mermaid or PlantUML diagram with its lines as the author wrote them. The events omit
  * their styles and blocks, because stored notes and links depend on the events.
  */
-import type { Trace } from './trace';
+import { firstWhere } from '../base/binary-search';
+import type { Trace, TraceHeader } from './trace';
 
 /** A branch of a block, such as `alt the bank agrees`. */
 export interface AuthoredBranch {
@@ -10,6 +11,8 @@ export interface AuthoredBranch {
   readonly start: number;
   readonly block: number;
   readonly keyword: string;
+  /** True if an execution takes exactly one branch of the block. PlantUML allows `else` in any block. */
+  readonly isAlternative: boolean;
   readonly condition: string;
   readonly parent: AuthoredBranch | undefined;
 }
@@ -48,9 +51,25 @@ export function attachAuthoredLines(trace: Trace, lines: readonly AuthoredLine[]
   attached.set(trace, lines);
 }
 
+/** The labels of a player's trace, by event. They replace placeholders such as “message”, and the source of a block. */
+export const authoredLabels = new WeakMap<Trace, ReadonlyMap<number, string>>();
+
 /** Returns the branches around a line, outermost first. */
 export function branchesOf(line: AuthoredLine | undefined): AuthoredBranch[] {
   const branches: AuthoredBranch[] = [];
   for (let branch = line?.branch; branch !== undefined; branch = branch.parent) branches.push(branch);
   return branches.reverse();
+}
+
+/** An arrival, an activation and the end of a block belong to the line before them, and its start to the next. */
+export function lineIndexOf(lines: readonly AuthoredLine[], event: number): number {
+  const next = firstWhere(0, lines.length, (index) => lines[index]!.event > event);
+  const entered = branchesOf(lines[next]).filter(({ start }) => start > (lines[next - 1]?.event ?? -1));
+  const isInNextBlock = entered.some(({ start }) => start <= event);
+  return Math.max(0, isInNextBlock ? next : next - 1);
+}
+
+/** Whether the `lose` events of a trace are only crosses. Authors draw them for errors that arrive, too. */
+export function hasAuthoredCrosses({ source }: Pick<TraceHeader, 'source'>): boolean {
+  return source === 'mermaid' || source === 'plantuml';
 }

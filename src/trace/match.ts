@@ -1,14 +1,21 @@
 /** Finds the events of a trace that match a rule. */
 import { KIND } from '../kernel/event';
 import { matchesAt } from '../kernel/event-rule';
-import type { EventRule } from '../kernel/event-rule';
+import type { EventRule as KernelRule } from '../kernel/event-rule';
+import { diagramOriginOf, executionOfEvent, isWholeDiagram, sameEventIn, wholeDiagramOf } from './authored-diagram';
 import { supersetOf } from './superset';
 import type { Trace } from './trace';
 
-export type { EventRule } from '../kernel/event-rule';
+export interface EventRule extends KernelRule {
+  /** `all` if `nth` counts through all branches of a sequence diagram. By default, it counts in one execution. */
+  readonly branches?: string;
+}
+
+/** The max number of executions that are built to resolve a rule in a whole diagram. */
+const MAX_SEARCHED_EXECUTIONS = 50;
 
 /** Returns all matching events in order. Ignores the rule's `nth`. */
-export function matches(trace: Trace, rule: EventRule): number[] {
+export function matches(trace: Trace, { branches: _, ...rule }: EventRule): number[] {
   const events: number[] = [];
   const kind = KIND[rule.kind];
   const idOf = namesOf(trace);
@@ -27,12 +34,22 @@ export function countedMatches(trace: Trace, rule: EventRule): number[] {
 
 /** Returns the number of another execution that has a rule's event, if this execution skips it. */
 export function executionWith(trace: Trace, rule: EventRule): number | undefined {
+  if (rule.branches !== undefined) {
+    const whole = wholeDiagramOf(trace);
+    const other = whole && find(trace, rule) < 0 ? executionOfEvent(whole, find(whole, rule)) : undefined;
+    return other && find(other.trace(), rule) >= 0 ? other.number : undefined;
+  }
   const superset = supersetOf(trace);
   return superset?.executionWith(find(superset.trace, rule));
 }
 
 /** Returns the event that a rule selects, or -1. */
 export function find(trace: Trace, rule: EventRule): number {
+  if (rule.branches !== undefined) {
+    const whole = wholeDiagramOf(trace) ?? trace;
+    return sameEventIn(trace, whole, matches(whole, rule)[(rule.nth ?? 1) - 1] ?? -1);
+  }
+  if (isWholeDiagram(trace)) return findInExecutions(trace, rule);
   const superset = supersetOf(trace);
   if (superset !== undefined) return superset.events[find(superset.trace, rule)] ?? -1;
   const kind = KIND[rule.kind];
@@ -40,6 +57,21 @@ export function find(trace: Trace, rule: EventRule): number {
   let remaining = rule.nth ?? 1;
   for (let i = 0; i < trace.length; i++) {
     if (trace.kind[i] === kind && matchesAt(trace, idOf, rule, i) && --remaining === 0) return i;
+  }
+  return -1;
+}
+
+/** Returns the event of a whole diagram that a rule selects in the first execution in which it matches. */
+function findInExecutions(whole: Trace, rule: EventRule): number {
+  const all = matches(whole, rule);
+  // Notes always need an execution, because the lanes of a block's notes depend on it.
+  if (rule.kind !== 'note' && all.length <= 1) return all[(rule.nth ?? 1) - 1] ?? -1;
+  const { executions } = diagramOriginOf(whole)!.diagram;
+  for (const execution of executions.slice(0, MAX_SEARCHED_EXECUTIONS)) {
+    const redirected = executionWith(execution.trace(), rule);
+    const trace = (executions.find(({ number }) => number === redirected) ?? execution).trace();
+    const event = find(trace, rule);
+    if (event >= 0) return sameEventIn(whole, trace, event);
   }
   return -1;
 }

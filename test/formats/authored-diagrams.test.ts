@@ -67,7 +67,7 @@ it.each([
   [['loop', 'n0->>n1: m', 'end', 'loop', 'n0->>n1: m', 'end']],
 ])('draws the Mermaid statements unchanged (%#)', (lines) => expect(drawnLines(mermaid(...lines))).toEqual(lines));
 
-it('keeps the cross of a lost message', () => expect(drawnLines(mermaid('n0--xn1: m'))).toContain('n0--xn1: m'));
+it('keeps a cross', () => expect(drawnLines(mermaid('n0--xn1: m'))).toContain('n0--xn1: m'));
 
 it('translates the arrows and the notes of PlantUML, and gives an activation no label', () => {
   const lines = [
@@ -93,7 +93,7 @@ it('translates the arrows and the notes of PlantUML, and gives an activation no 
 it('names the block of a step in its caption', () => {
   const text = mermaid('alt in stock', 'a->>b: ship', 'else sold out', 'a-xb: refund', 'end', 'b->>b: close');
   expect(captionsOf(text, 2)).toEqual([
-    'Case “sold out”: a sends “refund” to b, but the message is lost.',
+    'Case “sold out”: a sends “refund” to b. The arrow ends in a cross.',
     'b to itself: “close”.',
   ]);
 });

@@ -166,7 +166,7 @@ describe.each([
             const isSkipped = is && n !== shown;
             expect(event < 0 ? undefined : labelOf(trace, event + 2)).toBe(isSkipped ? undefined : `id${n}`);
             expect(executionWith(trace, rule)).toBe(isSkipped ? blocks.indexOf(n) + 2 : undefined);
-            if (!isSkipped) expect(ruleFor(trace, event)).toEqual(rule);
+            if (!isSkipped) expect(ruleFor(trace, event)).toEqual({ ...rule, branches: 'all' });
           }
         }
       }),

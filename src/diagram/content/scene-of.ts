@@ -15,7 +15,8 @@ import { placingsOf } from '../scene/placings';
 import type { Placings, Scene, SceneColumns, ScenePins } from '../scene/scene';
 import { displayedDetail } from '../../trace/labels/violation';
 import { explainedOf } from '../../trace/span-report/explained';
-import { authoredLinesOf } from '../../trace/authored';
+import { authoredLabels, authoredLinesOf } from '../../trace/authored';
+import { diagramOriginOf } from '../../trace/authored-diagram';
 
 const EVENTS_PER_SLICE = 2_000;
 /** Indexing the columns takes only nanoseconds per event, so its slices are larger. */
@@ -72,7 +73,7 @@ export function* sceneOf(
     ...indices.indices,
   };
   // A story is drawn several times, and matching a phrase is slow.
-  const descriptions = new Map<number, string | undefined>();
+  const descriptions = new Map<number, string | undefined>(authoredLabels.get(trace));
   const description = (i: number): string | undefined =>
     descriptions.has(i) ? descriptions.get(i) : descriptions.set(i, phraseTextOf(trace, i)).get(i);
   const order = effectOrderOf(trace);
@@ -90,6 +91,7 @@ export function* sceneOf(
     placings: placings ?? (order && placingsOf(order)),
     sentence: sentenceOf(trace),
     authoredLines: authoredLinesOf(trace),
+    authoredParticipants: diagramOriginOf(trace)?.participants,
     explanation: explainedOf(trace)?.explanation,
   };
 }

@@ -21,6 +21,8 @@ export interface EventRef extends EventSummary {
   readonly origin?: string;
   /** The node whose perspective is shown, if it cannot know of this event. The sentence then reveals nothing else. */
   readonly unknownTo?: string;
+  /** True for the cross of a Mermaid or PlantUML arrow, which proves no loss. */
+  readonly isCross?: boolean;
 }
 
 /** Returns the caption of an event, followed by what the view knows beyond it: `alice sends Charge to the shop`. */

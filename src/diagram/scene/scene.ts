@@ -15,6 +15,7 @@ import type { Columns, EventDetail, TraceHeader } from '../../trace/trace';
 import type { Explanation } from '../../trace/span-report/explanation';
 import type { Viewpoint } from './viewpoint';
 import type { AuthoredLine } from '../../trace/authored';
+import type { DiagramOrigin } from '../../trace/authored-diagram';
 
 export interface SceneColumns extends Columns, Indices {
   readonly nodes: TraceHeader['nodes'];
@@ -61,6 +62,7 @@ export interface Scene {
   /** The analysis of a trace that was recorded as spans. */
   readonly explanation?: Explanation | undefined;
   readonly authoredLines?: readonly AuthoredLine[] | undefined;
+  readonly authoredParticipants?: DiagramOrigin['participants'] | undefined;
   readonly ghost?: SceneGhost | undefined;
   /** Undefined if the whole run is shown. */
   readonly seenBy?: Viewpoint | undefined;

@@ -9,6 +9,7 @@ import { hasTime, isTimed } from '../../diagram/scene/scene';
 import { nodeAt } from '../../diagram/structure/lane-list';
 import { titleOf } from '../../trace/trace';
 import { messageLines } from './arrows';
+import { authoredDeclarations } from './authored-participants';
 import { authoredStatements } from './authored-statements';
 import type { ClockText } from './clocks';
 import type { Entry, RunFacts } from './constraints';
@@ -45,9 +46,12 @@ export function contentOf(
     const rows = sortEntries(entriesOf(frame, isStory, clockText), { ...runFactsOf(frame), splitSends, splitsDelays });
     return withEffectOrder(frame, statementsOf(frame, rows));
   };
-  const statements = authoredStatements(frame) ?? derivedStatements();
+  const statements = authoredStatements(frame, notes !== undefined) ?? derivedStatements();
   const ring = ringOf(frame, statements);
-  if (notes === undefined) return withResultLabel(frame, { title: '', heads, statements, ring });
+  if (notes === undefined) {
+    const declarations = authoredDeclarations(frame, heads);
+    return withResultLabel(frame, { title: '', heads, declarations, statements, ring });
+  }
   const annotated = withPinnedNotes(frame, withReminders(statements), notes);
   return { title: titleOf(frame.scene.info), heads, statements: [...annotated, ...sentenceNote(frame, isStory)], ring };
 }

@@ -17,14 +17,15 @@ const TINTS = {
   partition: 'rgba(150, 90, 220, 0.13)',
 } as const;
 const MAX_TITLE_CHARS = 100;
-const ARROW_HEADS = { filled: '>>', both: '>>', open: ')', none: '>', lost: 'x', unknown: ')' } as const;
+const ARROW_HEADS = { filled: '>>', both: '>>', open: ')', none: '>', cross: 'x', lost: 'x', unknown: ')' } as const;
 
 /** `viewPx` is the width of the view, and absent for an export. */
 export function sourceOf(content: SequenceContent, viewPx?: number): string {
   const { spacers = [] } = content;
   const wrap = createWrapper(spacers.length > 0 ? { ...content, statements: spacers } : content, viewPx);
   const print = (line: Arrow | Note): string => `${targetOf(line, content.heads.length)}: ${mermaidText(wrap(line))}`;
-  const out = content.heads.map((lines, lane) => `participant n${lane} as ${mermaidName(lines)}`);
+  const participants = content.heads.map((lines, lane) => `participant n${lane} as ${mermaidName(lines)}`);
+  const out = [...(content.declarations ?? participants)];
   if (content.title !== '') out.unshift(`title ${mermaidText([truncatedLine(content.title, MAX_TITLE_CHARS)])}`);
   /** In the order of their starts, so that a later band is nested in an earlier one. */
   const bands = new Set<Band>();

@@ -23,7 +23,7 @@ export interface Arrow extends Line {
   readonly isResponse: boolean;
   readonly fate: 'delivered' | 'lost' | 'unknown';
   /** The head that the author of a diagram chose for a delivered message. */
-  readonly head?: ArrowStyle['head'];
+  readonly head?: ArrowStyle['head'] | 'cross';
 }
 
 export interface Note extends Line {
@@ -71,6 +71,8 @@ export interface BlockEdge {
   readonly is: 'block';
   readonly keyword: string;
   readonly condition: string;
+  /** At the start of a block: the author's keyword, which the view shows. Mermaid lacks some blocks of PlantUML. */
+  readonly label?: string;
 }
 
 export type Statement = Arrow | Note | BarEdge | BandEdge | BlockEdge;
@@ -80,6 +82,8 @@ export interface SequenceContent {
   readonly title: string;
   /** The lines of each lane's head. */
   readonly heads: readonly (readonly string[])[];
+  /** The statements that declare the lanes, if they are not plain participants. */
+  readonly declarations?: readonly string[] | undefined;
   /** From top to bottom. */
   readonly statements: readonly Statement[];
   /** Further lines that only reserve their width. */

@@ -1,53 +1,66 @@
 /** Lists the messages and the notes of an execution, with their styles and their enclosing blocks. */
 import { MERMAID_MAX_CHARS } from '../../diagram/sequence-layout';
 import type { AuthoredBranch, AuthoredLine } from '../../trace/authored';
-import { conditionOf, isParallel } from './blocks';
-import type { Block } from './blocks';
+import { conditionOf, isParallel, roleOf } from './blocks';
 import type { Step } from './executions';
 import { labelText, paragraphsOf } from './sequence';
-import type { Appearance } from './sequence';
+import type { Appearance, Statement } from './sequence';
 import type { StepEvents } from './superset';
 
 export type MessageNumbers = ReadonlyMap<Step['content'], number | undefined>;
 
-/** The blocks for which Mermaid has a frame. Any other block starts and ends with a note. */
-const FRAMED = new Set(['alt', 'opt', 'loop', 'par', 'critical', 'break']);
 /** The characters that the source needs for an event, besides its text. */
 const CHARS_PER_EVENT = 8;
+/** A send, its arrival and an activation. */
+const EVENTS_PER_STATEMENT = 3;
+const EMPTY_BRANCH = 'no messages';
 
-/** `lanes` are in the order of the nodes. Returns undefined if the execution is too large for Mermaid. */
-export function authoredLinesIn(
-  drawn: StepEvents,
-  lanes: readonly string[],
-  numbers: MessageNumbers,
-): AuthoredLine[] | undefined {
-  const { events, steps, appearances } = drawn;
+export function executionFitsMermaid({ events, appearances }: StepEvents): boolean {
   let chars = events.length * CHARS_PER_EVENT;
   for (const { text } of appearances.values()) chars += text.length;
-  if (chars > MERMAID_MAX_CHARS) return undefined;
+  return chars <= MERMAID_MAX_CHARS;
+}
 
+/** Estimates the size from the source, so that the list of a file's diagrams needs no events. */
+export function diagramFitsMermaid(statements: readonly Statement[]): boolean {
+  let chars = 0;
+  for (const { text } of statements) if (text !== '') chars += text.length + EVENTS_PER_STATEMENT * CHARS_PER_EVENT;
+  return chars <= MERMAID_MAX_CHARS;
+}
+
+/** `lanes` are in the order of the nodes. */
+export function authoredLinesIn(
+  { steps, appearances }: StepEvents,
+  lanes: readonly string[],
+  numbers: MessageNumbers,
+  isWhole: boolean,
+): AuthoredLine[] {
   const lines: AuthoredLine[] = [];
-  /** The innermost framed branch in each open block. */
-  const open: (AuthoredBranch | undefined)[] = [];
+  const open: AuthoredBranch[] = [];
   const written = [...appearances];
   for (const [k, [event, appearance]] of written.entries()) {
     const { marker, content, of } = steps[event]!;
-    const previous = marker === 'end' || marker === 'divider' ? open.pop() : undefined;
-    const keyword = of && frameKeyword(of.block);
-    const next = steps[written[k + 1]?.[0] ?? -1];
-    const isEmpty = marker !== 'end' && (next?.marker === 'end' || next?.marker === 'divider');
-    // Only a note can show the condition of an empty branch.
-    if (keyword === undefined || isEmpty)
+    if (marker === undefined) {
       addLine(event, typeof content === 'string' ? { ...appearance, over: lanes } : appearance);
-    if (marker !== 'start' && marker !== 'divider') continue;
-    const parent = open.at(-1);
-    open.push(
-      keyword === undefined
-        ? parent
-        : { start: event, block: previous?.block ?? event, keyword, condition: conditionText(of!), parent },
-    );
+      continue;
+    }
+    const previous = marker === 'start' ? undefined : open.pop();
+    if (marker === 'end') continue;
+    const next = steps[written[k + 1]?.[0] ?? -1];
+    const isEmpty = next?.marker === 'end' || next?.marker === 'divider';
+    // A frame needs a line. In an execution, a note replaces the frame of an empty branch.
+    if (isEmpty && !isWhole) addLine(event, { ...appearance, over: lanes });
+    open.push({
+      start: event,
+      block: previous?.block ?? event,
+      keyword: isParallel(of!.block) ? 'par' : of!.block.keyword,
+      isAlternative: roleOf(of!.block, of!.branch!) === 'alternative',
+      condition: conditionText(of!),
+      parent: open.at(-1),
+    });
+    if (isEmpty && isWhole) addLine(event, { text: EMPTY_BRANCH, over: lanes });
   }
-  return lines.length === 0 ? undefined : lines;
+  return lines;
 
   function addLine(event: number, { text, arrow, side, over = [] }: Appearance): void {
     const indices = (over === 'all' ? lanes : over).map((lane) => lanes.indexOf(lane));
@@ -57,11 +70,6 @@ export function authoredLinesIn(
     if (number !== undefined) paragraphs[0] = `(${number}) ${paragraphs[0] ?? ''}`.trim();
     lines.push({ event, paragraphs, arrow, side, nodes, branch: open.at(-1) });
   }
-}
-
-function frameKeyword(block: Block): string | undefined {
-  if (isParallel(block)) return 'par';
-  return FRAMED.has(block.keyword) ? block.keyword : undefined;
 }
 
 function conditionText({ block, branch }: NonNullable<Step['of']>): string {

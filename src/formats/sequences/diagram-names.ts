@@ -2,19 +2,22 @@
 import { fencedLineFlags } from '../../base/code-fences';
 import { withoutMarkup } from '../../base/inline-markup';
 import { truncatedLine } from '../../base/text';
+import { withoutStyles } from './plantuml-lines';
 import { labelText } from './sequence';
 import type { SourceLine } from './sequence';
 
 const HEADING = /^ {0,3}#{1,6} (.+)/;
-const TITLE = /^\s*title[ :](.+)/i;
+/** A `title` before an arrow is a participant. */
+const TITLE = /^title(?: ?:| (?!<{0,2}-{1,2}[>x)]|<-))(.+)/i;
+const MAX_FRONT_MATTER_LINES = 100;
 const MAX_NAME_CHARS = 80;
 
 /** A diagram is named by its Markdown heading, or else by its title. Its line number tells equal names apart. */
 export function diagramNames(file: readonly SourceLine[], diagrams: readonly (readonly SourceLine[])[]): string[] {
   const headings = headingsAbove(file);
   const names = diagrams.map((lines) => {
-    const title = lines.map(({ text }) => TITLE.exec(text)?.[1]).find((each) => each !== undefined) ?? '';
-    return truncatedLine(headings[lines[0]!.number - 1] || labelText(title), MAX_NAME_CHARS);
+    const heading = headings[lines[0]!.number - 1];
+    return truncatedLine(heading || diagramTitle(file, lines), MAX_NAME_CHARS);
   });
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
@@ -23,6 +26,24 @@ export function diagramNames(file: readonly SourceLine[], diagrams: readonly (re
     if (name === '') return line;
     return counts.get(name) === 1 ? name : `${name} (${line})`;
   });
+}
+
+/** Returns the title from a statement, from PlantUML's `title … end title`, or from Mermaid's front matter; or ''. */
+export function diagramTitle(file: readonly SourceLine[], diagram: readonly SourceLine[]): string {
+  const texts = [...diagram, ...frontMatterAbove(file, diagram[0]!)].map(({ text }) => text.trim());
+  const start = texts.findIndex((text) => /^title$/i.test(text));
+  const end = texts.findIndex((text) => /^end ?title$/i.test(text));
+  if (start >= 0 && end > start) return labelText(withoutStyles(texts.slice(start + 1, end).join(' ')));
+  const title = texts.map((text) => TITLE.exec(text)?.[1]).find((each) => each !== undefined);
+  return labelText(withoutStyles(title ?? ''));
+}
+
+function frontMatterAbove(file: readonly SourceLine[], { number }: SourceLine): readonly SourceLine[] {
+  const above = file.slice(Math.max(0, number - MAX_FRONT_MATTER_LINES), number - 1);
+  const content = above.filter(({ text }) => !/^\s*(?:%%|$)/.test(text));
+  const isDelimiter = ({ text }: SourceLine): boolean => text.trim() === '---';
+  const last = content.pop();
+  return last !== undefined && isDelimiter(last) ? content.slice(content.findLastIndex(isDelimiter) + 1) : [];
 }
 
 /** Returns the last heading at each line, or ''. A comment in a code block is no heading. */

@@ -33,7 +33,7 @@ export interface Step {
   readonly content: Statement | string;
   /** The position of such a note in its block. */
   readonly marker?: BlockMarker;
-  /** The block of a marker, and the branch that it starts. */
+  /** The block of such a note, and the branch that it starts or replaces. */
   readonly of?: { readonly block: Block; readonly branch?: Branch };
   /** The innermost optional branch around the step, if the execution skips it. */
   readonly skippedIn: Branch | undefined;
@@ -192,7 +192,8 @@ function walk(root: readonly Item[], { target, exits, omitted }: Plan): Walk {
     if (takesExit) decide(branch, outer);
     // The start note marks a skipped block. An additional note would shift the ordinals in stored rules.
     const marksGap = isSkipped && outer.skippedIn === undefined;
-    if (marksGap) steps.push({ content: `skipped: ${branch.header.text}`, skippedIn: undefined });
+    if (marksGap)
+      steps.push({ content: `skipped: ${branch.header.text}`, of: { block, branch }, skippedIn: undefined });
     else
       steps.push({ content: branch.header.text, marker: 'start', of: { block, branch }, skippedIn: scope.skippedIn });
     const continues = addItems(branch.items, scope);

@@ -1,5 +1,6 @@
 /** Parses the statements of a Mermaid sequence diagram. */
 import type { ArrowStyle } from '../../trace/authored';
+import { mermaidBoxLabel } from './box-labels';
 import { sideOf } from './sequence';
 import type { BlockMarker, Interpreter, SequenceBuilder, SourceLine, Statement } from './sequence';
 
@@ -16,7 +17,8 @@ const BLOCK_MARKERS: readonly (readonly [BlockMarker, RegExp])[] = [
 const NAME_AND_ARROW = /^\w+\s*(?:<<)?--?[>x)]/;
 /** A message whose sender begins with a keyword, such as `end-user`. Mermaid rejects it, but the intent is clear. */
 const SENDER_AND_ARROW = /^\w+\b(?:[-.\p{L}][^:<>]{0,100}?|\s*)(?:<<)?--?[>x)][^:]{1,200}:/u;
-const PARTICIPANT = /^(?:create )?(?:participant|actor) (?<id>.+?)(?:@(?<config>\{.*\}))?(?: as (?<name>.+))?$/i;
+const PARTICIPANT =
+  /^(?:create )?(?<keyword>participant|actor) (?<id>.+?)(?:@(?<config>\{.*\}))?(?: as (?<name>.+))?$/i;
 /** In Faultline's exports, the second line of a head describes the node's clock or role, and is no part of its name. */
 const EXPORTED_ID = /^n\d+$/;
 const SUBTITLE = /<br\/>(?:clock .*|\(.*\))$/;
@@ -44,10 +46,14 @@ export function* parseMermaid(lines: readonly SourceLine[]): Generator<Statement
 }
 
 export function createMermaidInterpreter(sequence: SequenceBuilder): Interpreter {
-  return ({ text }) => {
-    const action = parseStatement(text);
-    action?.(sequence);
-    return action !== undefined;
+  return {
+    add({ text }) {
+      const action = parseStatement(text);
+      action?.(sequence);
+      return action !== undefined;
+    },
+    // A box contains no block, so any other marker ends it.
+    mark: ({ text }) => sequence.setBox(/^box\b/i.test(text) ? { label: mermaidBoxLabel(text) } : undefined),
   };
 }
 
@@ -95,8 +101,10 @@ function parseDeclaration(text: string): Action | undefined {
   const participant = PARTICIPANT.exec(text)?.groups;
   if (participant !== undefined) {
     const alias = /["']?alias["']? ?: ?["']([^"']+)/.exec(participant['config'] ?? '')?.[1];
-    const { id = '', name = alias } = participant;
-    return (sequence) => void sequence.participant(id, EXPORTED_ID.test(id) ? name?.replace(SUBTITLE, '') : name);
+    const type = /\btype["']? ?: ?["']?(\w+)/.exec(participant['config'] ?? '')?.[1];
+    const { id = '', name = alias, keyword = '' } = participant;
+    const laneName = EXPORTED_ID.test(id) ? name?.replace(SUBTITLE, '') : name;
+    return (sequence) => sequence.declare(id, laneName, type ?? keyword);
   }
   const activation = ACTIVATION.exec(text)?.groups;
   if (activation === undefined) return undefined;

@@ -39,11 +39,11 @@ export function* plantUmlStatements(lines: readonly SourceLine[]): Generator<Sta
   for (const line of withoutComments(lines)) {
     if (open === undefined) {
       const kind = MULTI_LINE.find(({ start }) => start.test(line.text));
-      if (kind === undefined) yield { ...line, text: withoutMarkup(line.text) };
+      if (kind === undefined) yield { ...line, text: withoutStyles(line.text) };
       else open = { first: line, kind, inner: [] };
     } else if (open.kind.end.test(line.text)) {
       const { first, kind, inner } = open;
-      yield kind.isText === true ? { ...first, text: `${first.text} : ${withoutMarkup(inner.join(' '))}` } : first;
+      yield kind.isText === true ? { ...first, text: `${first.text} : ${withoutStyles(inner.join(' '))}` } : first;
       open = undefined;
     } else open.inner.push(line.text);
   }
@@ -51,7 +51,7 @@ export function* plantUmlStatements(lines: readonly SourceLine[]): Generator<Sta
 }
 
 /** Removes sprites, icons, style tags and the marks of bold text. Other text in angle brackets may be a placeholder. */
-function withoutMarkup(text: string): string {
+export function withoutStyles(text: string): string {
   return text.replace(MARKUP_TAG, '').replace(BOLD, '$1');
 }
 

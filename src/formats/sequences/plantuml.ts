@@ -1,4 +1,5 @@
 /** Parses the statements of a PlantUML sequence diagram. */
+import { plantUmlBoxLabel } from './box-labels';
 import { plantUmlStatements } from './plantuml-lines';
 import { NAMED, parseMessage, participantOf } from './plantuml-message';
 import type { PlantUmlMessage } from './plantuml-message';
@@ -6,7 +7,7 @@ import { sideOf } from './sequence';
 import type { Appearance, BlockMarker, Interpreter, Message, SequenceBuilder, SourceLine, Statement } from './sequence';
 
 const KINDS = 'participant|actor|boundary|control|entity|database|collections|queue';
-const PARTICIPANT = new RegExp(`^(?:(?:create )?(?:${KINDS})|create) (${NAMED})(?: |$)`, 'iu');
+const PARTICIPANT = new RegExp(`^(?:(?:create )?(${KINDS})|create) (${NAMED})(?: |$)`, 'iu');
 const ACTIVATION = new RegExp(`^(?:(activate|deactivate|destroy) (${NAMED})|deactivate$)`, 'iu');
 const NOTE = new RegExp(
   `^(?:[&/] ?)?(?:[hr]?note|ref(?: ?#\\w+)?) (left|right|over|across|top|bottom)(?: of)?(?: (${NAMED})(?: ?, ?(${NAMED}))*)?`,
@@ -23,7 +24,7 @@ const CAPTION_MARKS = /^(?:={2,9}|\.{3})|(?:={2,9}|\.{3}|\{)$/g;
 /** Statements that affect only the appearance. */
 const LAYOUT = [
   /^(?:(?:left|right|center) )?(?:title|header|footer|caption|legend|mainframe)(?:[ :]|$)/i,
-  /^(?:skinparam|skin|sprite|scale|hide|show|autonumber|box|end|endbox|newpage|footbox|url|ignore)(?: |$)/i,
+  /^(?:skinparam|skin|sprite|scale|hide|show|autonumber|end|newpage|footbox|url|ignore)(?: |$)/i,
   /^(?:!theme|!pragma) |^<style>|^(?:\.\.\.|…|\|\|\d*\|+|\})$|^\{\w+\} ?<-> ?\{\w+\}/i,
 ];
 /** Maximum length of a statement without its text. It bounds the backtracking of the patterns. */
@@ -32,8 +33,10 @@ const MAX_HEAD_CHARS = 300;
 interface State {
   readonly sequence: SequenceBuilder;
   /** The open activations, innermost last, each with the message that `return` responds to. */
-  readonly activations: { readonly id: string; readonly request: Message | undefined }[];
-  lastMessage?: Message;
+  activations: { readonly id: string; readonly request: Message | undefined }[];
+  lastMessage?: Message | undefined;
+  /** The open boxes, innermost last. */
+  readonly boxes: { readonly label: string }[];
   autoActivates: boolean;
 }
 
@@ -42,8 +45,17 @@ export function* parsePlantUml(lines: readonly SourceLine[]): Generator<Statemen
 }
 
 export function createPlantUmlInterpreter(sequence: SequenceBuilder): Interpreter {
-  const state: State = { sequence, activations: [], autoActivates: false };
-  return ({ text, isUnclosed = false }) => !isUnclosed && addStatement(state, text);
+  const state: State = { sequence, activations: [], boxes: [], autoActivates: false };
+  return {
+    add: ({ text, isUnclosed = false }) => !isUnclosed && addStatement(state, text),
+    checkpoint() {
+      const [activations, { lastMessage }] = [[...state.activations], state];
+      return {
+        openRequests: activations.length,
+        restore: () => void Object.assign(state, { activations: [...activations], lastMessage }),
+      };
+    },
+  };
 }
 
 function markerOf(text: string): BlockMarker | undefined {
@@ -72,9 +84,10 @@ function addStatement(state: State, text: string): boolean {
   const { sequence } = state;
   const { head, label, message, isMessage } = splitStatement(text);
   if (message !== undefined && isMessage) return addMessage(state, message);
+  if (/^(?:end ?)?box(?: |$)/i.test(text)) return addBoxEdge(state, text);
   if (LAYOUT.some((pattern) => pattern.test(text))) return true;
   if (/^(?:& ?)?return(?: |$)/i.test(text)) return addReturn(state, text.replace(/^(?:& ?)?return ?(?:#\w+ )?/i, ''));
-  const participant = PARTICIPANT.exec(text)?.[1];
+  const [, shape = 'participant', participant] = PARTICIPANT.exec(text) ?? [];
   const activation = ACTIVATION.exec(text);
   const note = NOTE.exec(head);
   if (CAPTION.test(text)) sequence.note(text, undefined, { text: text.replace(CAPTION_MARKS, ''), over: 'all' });
@@ -82,11 +95,19 @@ function addStatement(state: State, text: string): boolean {
   else if (note !== null) addNote(state, label, note);
   else if (participant !== undefined) {
     const { id, name } = participantOf(participant);
-    sequence.participant(id, name);
+    sequence.declare(id, name, shape);
   } else if (activation !== null) {
     const id = activation[2] === undefined ? state.activations.at(-1)?.id : participantOf(activation[2]).id;
     if (id !== undefined) (activation[1]?.toLowerCase() === 'activate' ? activate : deactivate)(state, id);
   } else return message !== undefined && addMessage(state, message);
+  return true;
+}
+
+/** Mermaid cannot nest boxes, so a participant is in its innermost one. */
+function addBoxEdge({ sequence, boxes }: State, text: string): true {
+  if (/^end/i.test(text)) boxes.pop();
+  else boxes.push({ label: plantUmlBoxLabel(text) });
+  sequence.setBox(boxes.at(-1));
   return true;
 }
 
@@ -135,8 +156,8 @@ function activate({ sequence, activations, lastMessage }: State, id: string, nam
 }
 
 function deactivate({ sequence, activations }: State, id: string): void {
-  if (!sequence.deactivate(id)) return;
-  let index = activations.length - 1;
-  while (activations[index]!.id !== id) index--;
+  const index = activations.findLastIndex((activation) => activation.id === id);
+  if (index < 0) return;
   activations.splice(index, 1);
+  sequence.deactivate(id);
 }

@@ -1,6 +1,7 @@
 /** Builds the events of a sequence diagram from its statements. Line order is event order, and there are no times. */
 import type { ArrowStyle, NotePlace } from '../../trace/authored';
 import type { RawEvent } from '../events/raw-event';
+import type { AuthoredParticipant } from '../../trace/authored-diagram';
 
 /** A statement that starts, divides or ends a block. A `frame` affects only the appearance, but also has an end. */
 export type BlockMarker = 'start' | 'frame' | 'divider' | 'end';
@@ -18,8 +19,20 @@ export interface Statement extends SourceLine {
   readonly isUnclosed?: boolean;
 }
 
-/** Adds a statement that is no block marker to a sequence. Returns false if it is not understood. */
-export type Interpreter = (statement: Statement) => boolean;
+export interface Interpreter {
+  /** Adds a statement that is no block marker to a sequence. Returns false if it is not understood. */
+  add(statement: Statement): boolean;
+  /** Present if the dialect's boxes are blocks. Receives each block marker. */
+  mark?(statement: Statement): void;
+  /** Present if the meaning of a statement depends on the earlier ones. */
+  checkpoint?(): Checkpoint;
+}
+
+/** The state of an interpreter. */
+export interface Checkpoint {
+  readonly openRequests: number;
+  restore(): void;
+}
 
 /** `from` and `to` are participant ids, which may differ from the displayed names. */
 export interface Message {
@@ -47,6 +60,11 @@ export interface SequenceBuilder {
   readonly laneById: ReadonlyMap<string, string>;
   /** Declares a participant and returns its lane. Two participants with the same name get two lanes. */
   participant(id: string, name?: string): string;
+  /** The shape and the box of each declared participant, by lane. */
+  readonly declarations: ReadonlyMap<string, AuthoredParticipant>;
+  declare(id: string, name: string | undefined, shape: string): void;
+  /** Starts a box around the next declared participants, or ends it. */
+  setBox(box: AuthoredParticipant['box']): void;
   message(message: Message): void;
   activate(id: string, name?: string): void;
   /** Ends the participant's innermost activation. Returns false if it has none. */
@@ -61,6 +79,8 @@ export function createSequenceBuilder(declared: SequenceBuilder['laneById'] = ne
   const events: RawEvent[] = [];
   const activations = new Map<string, RawEvent[]>();
   const appearances = new Map<number, Appearance>();
+  const declarations = new Map<string, AuthoredParticipant>();
+  let box: AuthoredParticipant['box'];
   let lastSender: string | undefined;
   let works = 0;
   let messages = 0;
@@ -79,6 +99,13 @@ export function createSequenceBuilder(declared: SequenceBuilder['laneById'] = ne
     appearances,
     laneById,
     participant,
+    declarations,
+    declare(id, name, shape) {
+      const lane = participant(id, name);
+      const earlier = declarations.get(lane);
+      declarations.set(lane, { shape: earlier?.shape ?? shape.toLowerCase(), box: box ?? earlier?.box });
+    },
+    setBox: (next) => void (box = next),
     message({ text, arrow, isLost = false, ...ids }) {
       const [from, to] = [participant(ids.from), participant(ids.to)];
       const type = labelText(text) || 'message';

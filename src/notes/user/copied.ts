@@ -12,6 +12,7 @@ import { formatRunLocation } from './location';
 import { TEXT_RULE_FIELDS } from './location-heading';
 import type { EventRule } from '../../trace/match';
 import { sanitizeMarkdown } from '../export/blocks';
+import { isWholeDiagram } from '../../trace/authored-diagram';
 
 /** A block shows the whole story of a run up to this length, and otherwise the events around the copied one. */
 const MAX_WHOLE_RUN_EVENTS = 2_000;
@@ -30,7 +31,8 @@ export function linkTo(path: string, trace: Trace, event: number, execution?: nu
     extra.length === 0 && explainedOf(trace) === undefined
       ? formatRunLocation({ kind: 'event', rule })
       : formatRunLocation({ kind: 'step', event });
-  return `${encodePath(path)}#${fragment}${execution === undefined ? '' : `&execution=${execution}`}`;
+  const choice = isWholeDiagram(trace) ? 'diagram' : 'execution';
+  return `${encodePath(path)}#${fragment}${execution === undefined ? '' : `&${choice}=${execution}`}`;
 }
 
 /** Returns an event's caption with its time: `30 ms: Reply from shop to alice is lost`. */

@@ -2,6 +2,7 @@
  * Builds a rule that identifies an event even after the run changes, such as "the first lost Reply from shop to alice",
  * instead of an index. The rule uses the fields by which a user would describe the event.
  */
+import { sameEventIn, wholeDiagramOf } from '../../trace/authored-diagram';
 import { countedMatches, find } from '../../trace/match';
 import type { EventRule } from '../../trace/match';
 import { mapKinds } from '../../trace/kinds';
@@ -13,10 +14,20 @@ const MAX_NAME_CHARS = 100;
 
 /** Returns a rule that matches the event in its own run. `nth` is omitted if only one event matches. */
 export function ruleFor(trace: Trace, event: number): EventRule {
+  const whole = wholeDiagramOf(trace);
+  const inWhole = whole === undefined ? -1 : sameEventIn(whole, trace, event);
+  if (inWhole >= 0) return ruleInAllBranches(whole!, inWhole);
   const rule = withOrdinal(trace, fieldsOf(trace, event), event);
   if (find(trace, rule) === event) return rule;
   // The details of a recorded event may not match its own rule, so fall back to its kind.
   return withOrdinal(trace, { kind: kindOf(trace, event) }, event);
+}
+
+/** Two branches can have equal messages. An ordinal of one execution would select the other message in the next. */
+function ruleInAllBranches(whole: Trace, event: number): EventRule {
+  const rule = withOrdinal(whole, fieldsOf(whole, event), event);
+  const isUnique = rule.nth === undefined && rule.kind !== 'note';
+  return isUnique ? rule : { ...rule, branches: 'all' };
 }
 
 function fieldsOf(trace: Trace, event: number): EventRule {

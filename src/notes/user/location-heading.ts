@@ -32,7 +32,7 @@ export type NoteLocationResult =
 const CLAUSES = { of: 'type', from: 'from', to: 'to', on: 'node' } as const;
 /** The fields that use the generic `with` clause, and their value types. */
 const WITH_FIELDS: { readonly [field: string]: 'text' | 'number' | 'boolean' | 'plain' } = Object.fromEntries(
-  Object.entries(FIND_BY).flatMap(([field, type]) =>
+  Object.entries({ ...FIND_BY, branches: 'string' }).flatMap(([field, type]) =>
     Object.values<string>(CLAUSES).includes(field)
       ? []
       : [

@@ -6,7 +6,8 @@
  *              | "time=" duration                                  the last event up to that time
  *     field    = "type" | "from" | "to" | "node" | "name" | …      a string-valued search field (src/trace/kinds.ts)
  *
- * A final `&execution=` number selects one of several traces or executions in a recording.
+ * A final `&execution=` number selects one of several traces or executions in a recording. `&diagram=` selects all
+ * branches of a sequence diagram.
  *
  * Values are percent-encoded. Locations by kind survive edits of the scenario; indices do not.
  */
@@ -27,7 +28,7 @@ export type RunLocation =
   | { readonly kind: 'time'; readonly us: number };
 
 export type RunLocationResult =
-  | { readonly ok: true; readonly place: RunLocation; readonly execution?: number }
+  | { readonly ok: true; readonly place: RunLocation; readonly execution?: number; readonly isWhole?: true }
   | { readonly ok: false; readonly message: string };
 export type LocateResult =
   | { readonly ok: true; readonly event: number }
@@ -35,9 +36,10 @@ export type LocateResult =
 
 /** Parses a link fragment (without `#`). */
 export function parseRunLocation(fragment: string): RunLocationResult {
-  const execution = /&execution=([1-9]\d{0,8})$/.exec(fragment);
-  const result = parseLocation(fragment.slice(0, execution?.index));
-  return result.ok && execution !== null ? { ...result, execution: Number(execution[1]) } : result;
+  const choice = /&(execution|diagram)=([1-9]\d{0,8})$/.exec(fragment);
+  const result = parseLocation(fragment.slice(0, choice?.index));
+  if (!result.ok || choice === null) return result;
+  return { ...result, execution: Number(choice[2]), ...(choice[1] === 'diagram' && { isWhole: true }) };
 }
 
 function parseLocation(fragment: string): RunLocationResult {

@@ -12,6 +12,8 @@ const BLOCK_WORDS: ReadonlyMap<string, string> = new Map([
   ['par', 'In parallel'],
   ['critical', 'Critical region'],
   ['break', 'Early exit'],
+  ['group', 'Group'],
+  ['partition', 'Group'],
 ]);
 /** The caption names this many of the innermost blocks. */
 const MAX_BLOCKS = 2;
@@ -30,7 +32,7 @@ function messageText({ node, kind, partner }: Columns, nodes: readonly TraceNode
   const arrival = partner[line.event]!;
   const [from, to] = [line.event, arrival].map((event) => nodes[node[event]!]?.id ?? '');
   const text = line.paragraphs.length === 0 ? 'a message' : quotedText(line);
-  if (kind[arrival] === KIND.lose) return `${from} sends ${text} to ${to}, but the message is lost.`;
+  if (kind[arrival] === KIND.lose) return `${from} sends ${text} to ${to}. The arrow ends in a cross.`;
   if (from === to) return `${from} to itself: ${text}.`;
   return line.arrow!.head === 'both' ? `${from} and ${to} exchange ${text}.` : `${from} sends ${text} to ${to}.`;
 }

@@ -5,7 +5,7 @@ import type { CaptionPhrase } from './phrases';
 
 export interface CaptionSource {
   readonly columns: Columns;
-  readonly header: Pick<TraceHeader, 'model' | 'facts' | 'show' | 'timed'>;
+  readonly header: Pick<TraceHeader, 'model' | 'facts' | 'show' | 'timed' | 'source'>;
   nodeName(event: number): string;
   detail(event: number): EventDetail | undefined;
   /** The event's words on the diagram, from `show.says`. */

@@ -1,6 +1,5 @@
 /** Steps through the sequence view of a Mermaid or PlantUML diagram by its messages and notes. */
-import { firstWhere } from '../../../src/base/binary-search';
-import { branchesOf } from '../../../src/trace/authored';
+import { lineIndexOf } from '../../../src/trace/authored';
 import type { AuthoredLine } from '../../../src/trace/authored';
 import { authoredCaption } from '../../../src/trace/labels/authored-caption';
 import type { Run } from '../store';
@@ -31,6 +30,7 @@ export function createAuthoredStepping(
 
   function stepsOf({ columns }: Run, lines: readonly AuthoredLine[]): RecordingSteps {
     const captionOf = (step: number): string => authoredCaption(columns, columns.nodes, lines[step]!);
+    const stepOf = (event: number): number => lineIndexOf(lines, event);
     const clamped = (step: number): number => Math.max(0, Math.min(lines.length - 1, step));
     return {
       count: lines.length,
@@ -47,12 +47,5 @@ export function createAuthoredStepping(
       captionOf,
       goTo: (step) => current.goTo(lines[clamped(step)]!.event),
     };
-
-    /** An arrival, an activation and the end of a block belong to the line before them, and its start to the next. */
-    function stepOf(event: number): number {
-      const next = firstWhere(0, lines.length, (step) => lines[step]!.event > event);
-      const startsBlock = branchesOf(lines[next]).some(({ start }) => start === event);
-      return clamped(startsBlock ? next : next - 1);
-    }
   }
 }

@@ -1,0 +1,168 @@
+/** Builds the trace of an execution or of a whole diagram. From that trace, the file's other traces are built on demand. */
+import { runToEnd } from '../../base/job';
+import { attachAuthoredLines } from '../../trace/authored';
+import { attachDiagramOrigin } from '../../trace/authored-diagram';
+import type { AuthoredDiagram, AuthoredExecution } from '../../trace/authored-diagram';
+import { createTraceBuilder } from '../../trace/builder';
+import { attachSuperset } from '../../trace/superset';
+import type { Trace } from '../../trace/trace';
+import { addRawEvents } from '../events/raw-events';
+import type { ReadContext } from '../io/reader';
+import { authoredLinesIn, executionFitsMermaid } from './authored-lines';
+import { placeBlockNotes } from './block-notes';
+import type { Branch } from './blocks';
+import { SLICE, checkStatements } from './diagram';
+import type { Declarations, Diagram, Grammar, Offer } from './diagram';
+import { areSameBranches } from './executions';
+import type { Execution, Step } from './executions';
+import { createSequenceBuilder } from './sequence';
+import type { Interpreter } from './sequence';
+import { buildSuperset } from './superset';
+import type { StepEvents } from './superset';
+import { wholeSteps } from './whole-diagram';
+
+/** Adds the events of an offer to the context's trace. Without an offer, it adds those of the whole diagram. */
+type BuildTrace = (
+  diagram: Diagram,
+  offer: Offer | undefined,
+  declarations: Declarations,
+  context: ReadContext,
+) => Generator<void, void>;
+
+/** Maximum number of executions that a note names. */
+const MAX_LISTED = 10;
+const CONTINUES_NOTE =
+  'An alt without else does not end the flow, so the messages after it are drawn too. For an early exit, write break.';
+
+export function createTraceFactory(offers: readonly Offer[], grammar: Grammar, fileContext: ReadContext): BuildTrace {
+  const executions = new Map(offers.map((offer, index) => [offer.execution, describeExecution(offer, index + 1)]));
+  const parsed = [...new Set(offers.map(({ diagram }) => diagram))];
+  const diagrams = parsed.map(describeDiagram);
+  return buildTrace;
+
+  function describeExecution(offer: Offer, number: number): AuthoredExecution {
+    const { name, isGuess, continuesAfterExit, steps } = offer.execution;
+    return {
+      number,
+      name,
+      isGuess,
+      exitNote: continuesAfterExit ? CONTINUES_NOTE : undefined,
+      trace: lazyTrace(offer.diagram, offer),
+      includes: (statement) => steps().some((step) => isDrawn(step) && statementOf(step) === statement),
+    };
+  }
+
+  function describeDiagram(diagram: Diagram): AuthoredDiagram {
+    return {
+      name: diagram.name,
+      title: diagram.title,
+      executions: diagram.executions.map((execution) => executions.get(execution)!),
+      whole: diagram.hasWhole ? lazyTrace(diagram, undefined) : undefined,
+    };
+  }
+
+  function lazyTrace(diagram: Diagram, offer: Offer | undefined): () => Trace {
+    let trace: Trace | undefined;
+    return () => {
+      if (trace !== undefined) return trace;
+      const context = silentContext(fileContext);
+      runToEnd(buildTrace(diagram, offer, runToEnd(checkStatements(diagram, grammar, context)), context));
+      return (trace = context.builder.trace);
+    };
+  }
+
+  function* buildTrace(
+    diagram: Diagram,
+    offer: Offer | undefined,
+    { lanes, numbers, participants }: Declarations,
+    context: ReadContext,
+  ): Generator<void, void> {
+    const { trace } = context.builder;
+    const isWhole = offer === undefined;
+    const steps = offer?.execution.steps() ?? [];
+    const drawn = yield* eventsOf(lanes, grammar, (interpreter) =>
+      isWhole ? wholeSteps(diagram.tree.items, interpreter) : steps.filter(isDrawn),
+    );
+    const executionNotes = isWhole ? [] : notesOn(offer, offers);
+    for (const note of executionNotes) context.note(note);
+    if (drawn.events.length === 0 && diagram.executions.length === 1) context.error('this diagram has no messages');
+    for (const lane of lanes.values()) context.builder.node(lane);
+    attachDiagramOrigin(trace, {
+      diagram: diagrams[parsed.indexOf(diagram)]!,
+      diagrams,
+      execution: offer && executions.get(offer.execution),
+      participants,
+      statements: drawn.steps.map(statementOf),
+      executionNotes,
+    });
+    const fitsMermaid = isWhole || executionFitsMermaid(drawn);
+    const lines = fitsMermaid ? authoredLinesIn(drawn, [...lanes.values()], numbers, isWhole) : [];
+    if (lines.length > 0) attachAuthoredLines(trace, lines);
+    const placed = placeBlockNotes(drawn);
+    yield* addRawEvents(placed, context);
+
+    const hasMovedNotes = placed.some((event, index) => event !== drawn.events[index]);
+    if (isWhole || (steps.every(isDrawn) && !hasMovedNotes)) return;
+    const all = yield* eventsOf(lanes, grammar, () => steps);
+    const executionTaking = (branch: Branch): number | undefined => numberTaking(branch, offer.execution, offers);
+    attachSuperset(trace, yield* buildSuperset(all, drawn, executionTaking, context));
+  }
+}
+
+/** Returns a context with an empty trace. It reports nothing, because the reader has finished. */
+function silentContext(context: ReadContext): ReadContext {
+  const { title, source } = context.builder.trace.header;
+  const builder = createTraceBuilder({ title, source: source! });
+  return { ...context, builder, skip() {}, note() {}, error() {} };
+}
+
+function isDrawn({ skippedIn }: Step): boolean {
+  return skippedIn === undefined;
+}
+
+/** A block stands for its `end`, which the source may lack. */
+function statementOf({ content, of }: Step): object {
+  return typeof content === 'string' ? (of!.branch?.header ?? of!.block) : content;
+}
+
+function* eventsOf(
+  lanes: Declarations['lanes'],
+  grammar: Grammar,
+  stepsFor: (interpreter: Interpreter) => Iterable<Step>,
+): Generator<void, StepEvents> {
+  const sequence = createSequenceBuilder(lanes);
+  const interpreter = grammar.createInterpreter(sequence);
+  const stepOfEvent: Step[] = [];
+  let count = 0;
+  for (const step of stepsFor(interpreter)) {
+    if (typeof step.content === 'string') sequence.note(step.content);
+    else interpreter.add(step.content);
+    while (stepOfEvent.length < sequence.events.length) stepOfEvent.push(step);
+    if (++count % SLICE === 0) yield;
+  }
+  return { events: sequence.events, appearances: sequence.appearances, steps: stepOfEvent };
+}
+
+/** Returns the number of the execution that takes an optional branch, and has the same superset as `execution`. */
+function numberTaking(branch: Branch, { reached }: Execution, offers: readonly Offer[]): number | undefined {
+  const index = offers.findIndex(
+    ({ execution: other }) => other.taken.includes(branch) && areSameBranches(other.reached, reached),
+  );
+  return index < 0 ? undefined : index + 1;
+}
+
+function notesOn(offer: Offer, offers: readonly Offer[]): string[] {
+  const notes = offer.diagram.executions.length > 1 ? [alternativesNote(offer, offers)] : [];
+  return offer.execution.continuesAfterExit ? [...notes, CONTINUES_NOTE] : notes;
+}
+
+function alternativesNote(selected: Offer, offers: readonly Offer[]): string {
+  const others = offers.flatMap((offer, index) =>
+    offer !== selected && offer.diagram === selected.diagram ? `${index + 1} (${offer.execution.name})` : [],
+  );
+  const list = `${others.slice(0, MAX_LISTED).join(', ')}${others.length > MAX_LISTED ? ', …' : '.'}`;
+  const subject = others.length === 1 ? 'The alternative is execution' : 'The alternatives are executions';
+  const { name, isGuess } = selected.execution;
+  const guess = isGuess ? ' This combination of branches is a guess, because the diagram does not relate them.' : '';
+  return `This execution shows “${name}”.${guess} ${subject} ${list}`;
+}

@@ -1,0 +1,109 @@
+/** Parses a diagram, and numbers the executions of a file. */
+import type { AuthoredDiagram, DiagramOrigin } from '../../trace/authored-diagram';
+import type { ReadContext } from '../io/reader';
+import { diagramFitsMermaid } from './authored-lines';
+import type { MessageNumbers } from './authored-lines';
+import { blockTreeOf } from './blocks';
+import type { BlockTree } from './blocks';
+import { executionsOf } from './executions';
+import type { Execution } from './executions';
+import type { Numbering } from './numbering';
+import { createSequenceBuilder } from './sequence';
+import type { Interpreter, SequenceBuilder, SourceLine, Statement } from './sequence';
+
+export interface Grammar {
+  readonly title: string;
+  readonly parse: (lines: readonly SourceLine[]) => Iterable<Statement>;
+  readonly createInterpreter: (sequence: SequenceBuilder) => Interpreter;
+  readonly createNumbering: () => Numbering;
+}
+
+type Names = Pick<AuthoredDiagram, 'name' | 'title'>;
+
+export interface Diagram extends Names {
+  readonly statements: readonly Statement[];
+  readonly tree: BlockTree;
+  readonly executions: readonly Execution[];
+  /** True if the diagram has more than `MAX_EXECUTIONS`. */
+  readonly isTruncated: boolean;
+  /** True if it has several executions, and Mermaid can draw them together. */
+  readonly hasWhole: boolean;
+}
+
+/** An execution that the user can choose. */
+export interface Offer {
+  readonly diagram: Diagram;
+  readonly execution: Execution;
+}
+
+/** The facts that all branches of a diagram share. */
+export interface Declarations extends Pick<DiagramOrigin, 'participants'> {
+  readonly lanes: SequenceBuilder['laneById'];
+  readonly numbers: MessageNumbers;
+}
+
+/** The number of statements between two yields. */
+export const SLICE = 500;
+/** Maximum number of executions of one diagram. */
+export const MAX_EXECUTIONS = 1000;
+
+export function* parseDiagram(names: Names, lines: readonly SourceLine[], grammar: Grammar): Generator<void, Diagram> {
+  const statements: Statement[] = [];
+  for (const statement of grammar.parse(lines)) if (statements.push(statement) % SLICE === 0) yield;
+  const tree = blockTreeOf(statements);
+  let isTruncated = false;
+  const executions: Execution[] = [];
+  for (const execution of executionsOf(tree.tooDeep === undefined ? tree.items : [])) {
+    isTruncated = executions.length === MAX_EXECUTIONS;
+    if (isTruncated) break;
+    executions.push(execution);
+    yield;
+  }
+  const hasWhole = executions.length > 1 && diagramFitsMermaid(statements);
+  return { ...names, statements, tree, executions, isTruncated, hasWhole };
+}
+
+/**
+ * The first executions of the diagrams come first, so that a link to a diagram survives a new branch in another. The
+ * executions for optional branches come last in the file, as they do in each diagram.
+ */
+export function offersOf(diagrams: readonly Diagram[]): Offer[] {
+  const byDiagram = diagrams.map((diagram) => diagram.executions.map((execution) => ({ diagram, execution })));
+  const further = byDiagram.flatMap((offers) => offers.slice(1));
+  return [
+    ...byDiagram.flatMap((offers) => offers.slice(0, 1)),
+    ...further.filter(({ execution }) => !execution.isForOptional),
+    ...further.filter(({ execution }) => execution.isForOptional),
+  ];
+}
+
+/**
+ * Reports the statements of all branches that are not understood. Returns the lanes of all branches, because one branch
+ * can declare a participant that another one uses, and the number of each numbered message.
+ */
+export function* checkStatements(
+  { statements }: Diagram,
+  grammar: Grammar,
+  { skip }: ReadContext,
+): Generator<void, Declarations> {
+  const numbering = grammar.createNumbering();
+  const numbers = new Map<Statement, number | undefined>();
+  const sequence = createSequenceBuilder();
+  const interpreter = grammar.createInterpreter(sequence);
+  for (const [index, statement] of statements.entries()) {
+    const firstEvent = sequence.events.length;
+    if (statement.marker !== undefined) interpreter.mark?.(statement);
+    else if (!interpreter.add(statement)) skip(statement.number, skipReason(statement, grammar));
+    if (sequence.events[firstEvent]?.kind === 'send') numbers.set(statement, numbering.next());
+    else numbering.apply(statement.text);
+    if (index % SLICE === SLICE - 1) yield;
+  }
+  const participants = [...sequence.laneById.values()].map((lane) => sequence.declarations.get(lane));
+  return { lanes: sequence.laneById, numbers, participants };
+}
+
+function skipReason({ text }: SourceLine, { title }: Grammar): string {
+  return text.startsWith('!')
+    ? 'this preprocessor directive is not evaluated'
+    : `this line is not a complete statement of a ${title} sequence diagram`;
+}
