@@ -4,6 +4,7 @@
  * where it heals.
  */
 import { KIND } from '../../trace/trace';
+import { wallOf } from '../content/sequence/wall';
 import { detailIn, nodesIn } from '../content/text-frame';
 import type { Frame } from '../frame/frame';
 import { markText } from '../../trace/labels/mark-text';
@@ -12,7 +13,7 @@ import { yOf } from '../layout/axis';
 import { IMPORTANCE } from '../structure/importance';
 import { laneX } from '../layout/lanes';
 import { isHidden } from '../structure/rows';
-import { isBetweenNeighbours, oneWayGlyph, partitionGaps, partitionSides } from '../layout/partitions';
+import { oneWayGlyph, partitionGaps, partitionSides } from '../layout/partitions';
 import type { PartitionGap, PartitionSide } from '../layout/partitions';
 import { markX } from '../frame/mark-positions';
 import { pathAt } from '../layout/relative-path';
@@ -79,16 +80,7 @@ function durationOf({ scene, knowledge, whole }: Frame, start: number, isBracket
 function wallIn(frame: Frame, start: number, gap: PartitionGap): number | undefined {
   const { lanes } = frame;
   const x = round(gap.x1 + lanes.lanePx / 2);
-  if (!frame.whole) return x;
-  const { kind, node, partner } = frame.scene.columns;
-  const heal = partner[start]! > start ? partner[start]! : Infinity;
-  const crosses = (i: number): boolean =>
-    kind[i] === KIND.deliver &&
-    i > start &&
-    partner[i]! >= 0 &&
-    partner[i]! < heal &&
-    laneX(lanes, node[i]!) < x !== laneX(lanes, node[partner[i]!]!) < x;
-  return gap.direction === 0 && isBetweenNeighbours(lanes, gap) && !frame.events.some(crosses) ? x : undefined;
+  return !frame.whole || wallOf(frame, start) !== undefined ? x : undefined;
 }
 
 function drawWall(

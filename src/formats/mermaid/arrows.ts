@@ -116,13 +116,20 @@ function lineOf(frame: TextFrame, message: Message, isSplit: boolean): MessageLi
   const { axis, scene } = frame;
   const { event, fold, receiver, send, sender } = message;
   const name = nameOf(frame, message, isSplit || message.isDelayed);
-  const parts = [originGlyphOf(scene, event), name, hiddenPeerText(message), remarksText(frame, message, isSplit)];
+  const labelWith = (remarks: readonly string[]): string =>
+    [originGlyphOf(scene, event), name, hiddenPeerText(message), remarksText(scene, message, remarks)]
+      .filter(Boolean)
+      .join(' ');
+  const remarks = endsInEnvelope(frame, message)
+    ? []
+    : fateRemarks(frame, message, { isDelayed: message.isDelayed, isSplit });
+  const fate = fateOf(frame, message);
   const line = {
     name,
     message,
     at: positionOf(axis, event),
     events: eventsOf(message),
-    paragraphs: [parts.filter(Boolean).join(' ')],
+    paragraphs: [labelWith(remarks)],
   };
   if (sender.lane === NO_LANE) return { ...line, is: 'note', lane: receiver.lane };
   if (receiver.lane === NO_LANE) return { ...line, is: 'note', lane: sender.lane };
@@ -131,7 +138,9 @@ function lineOf(frame: TextFrame, message: Message, isSplit: boolean): MessageLi
     is: 'arrow',
     from: sender.lane,
     to: receiver.lane,
-    fate: fateOf(frame, message),
+    send,
+    fate,
+    ...(fate === 'lost' && { loss: { label: labelWith([]), hasReason: remarks.join() !== 'lost' } }),
     isResponse: responsesOf(scene)[send] === 1,
     ...(fold !== undefined && { loop: foldLabel(scene, fold) }),
   };
@@ -148,10 +157,8 @@ function hiddenPeerText({ sender, receiver }: Message): string {
   return '';
 }
 
-function remarksText(frame: TextFrame, message: Message, isSplit: boolean): string {
-  const { isDelayed, send, sentAt } = message;
-  const fate = endsInEnvelope(frame, message) ? [] : fateRemarks(frame, message, { isDelayed, isSplit });
-  const remarks = [sentAt, liarOf(frame.scene, send), ...fate].filter(Boolean);
+function remarksText(scene: Scene, { send, sentAt }: Message, fate: readonly string[]): string {
+  const remarks = [sentAt, liarOf(scene, send), ...fate].filter(Boolean);
   return remarks.length === 0 ? '' : `(${remarks.join(', ')})`;
 }
 

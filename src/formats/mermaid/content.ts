@@ -26,9 +26,18 @@ import { withReminders } from './outages';
 import { NO_EVENT } from './places';
 import { withResultLabel } from './result-label';
 import { networkNotes, waitNotes } from './shared-notes';
+import { withSigns } from './sign-notes';
+import type { Walls } from './sign-notes';
 import { statementsOf } from './split-messages';
 import { isLine } from './statements';
 import type { SequenceContent, Statement } from './statements';
+
+interface ViewFacts extends Pick<RunFacts, 'splitSends'> {
+  /** Set if the view draws signs. */
+  readonly walls?: Walls | undefined;
+  /** The frame of the whole story, if the future is hidden. */
+  readonly whole?: TextFrame | undefined;
+}
 
 /** An export passes `notes`, and also gets the title and the sentence. A view shows all three outside the diagram. */
 export function contentOf(
@@ -36,15 +45,20 @@ export function contentOf(
   isStory: boolean,
   notes?: readonly PinnedText[],
   clockText?: ClockText,
-  splitSends?: RunFacts['splitSends'],
+  { splitSends, walls, whole = frame }: ViewFacts = {},
 ): SequenceContent {
   const heads = headsOf(frame);
   if (frame.events.length === 0 || heads.length === 0) return { title: '', heads, statements: [], ring: undefined };
   const derivedStatements = (): readonly Statement[] => {
     // User code has no notes that say where a delay starts.
     const splitsDelays = frame.scene.info.header.show?.labelsOperations === true;
-    const rows = sortEntries(entriesOf(frame, isStory, clockText), { ...runFactsOf(frame), splitSends, splitsDelays });
-    return withEffectOrder(frame, statementsOf(frame, rows));
+    const rows = sortEntries(entriesOf(frame, isStory, clockText, whole), {
+      ...runFactsOf(frame),
+      splitSends,
+      splitsDelays,
+    });
+    const sorted = statementsOf(frame, rows);
+    return withEffectOrder(frame, walls === undefined ? sorted : withSigns(frame, sorted, walls));
   };
   const statements = authoredStatements(frame, notes !== undefined) ?? derivedStatements();
   const ring = ringOf(frame, statements);
@@ -56,7 +70,7 @@ export function contentOf(
   return { title: titleOf(frame.scene.info), heads, statements: [...annotated, ...sentenceNote(frame, isStory)], ring };
 }
 
-function entriesOf(frame: TextFrame, isStory: boolean, clockText: ClockText | undefined): Entry[] {
+function entriesOf(frame: TextFrame, isStory: boolean, clockText: ClockText | undefined, whole: TextFrame): Entry[] {
   const range = storyRange(frame.axis);
   const periods = nodesIn(frame).flatMap((node) => wholePeriodsOf(frame.scene, range, node));
   const messages = messageLines(frame, clockText);
@@ -66,7 +80,7 @@ function entriesOf(frame: TextFrame, isStory: boolean, clockText: ClockText | un
     ...messages.map((line) => messageEntry(frame, line, noted)),
     ...notes,
     ...networkNotes(frame),
-    ...(isStory ? waitNotes(frame, periods) : []),
+    ...(isStory ? waitNotes(frame, periods, whole) : []),
     ...barEdges(frame, periods),
     ...partitionEdges(frame),
     ...outageEdges(frame, periods),
@@ -81,7 +95,13 @@ function runFactsOf({ lanes, scene }: TextFrame): RunFacts {
 }
 
 function ringOf(frame: TextFrame, statements: readonly Statement[]): SequenceContent['ring'] {
-  const lines = linesShowing(frame, statements.filter(isLine), ringedEvent(frame));
+  const event = ringedEvent(frame);
+  const showing = linesShowing(frame, statements.filter(isLine), event);
+  // A clock reading has the events of the note beside it.
+  const results = showing.filter(
+    (line) => line.is === 'arrow' || line.sign?.is !== 'reading' || line.sign.event === event,
+  );
+  const lines = results.length > 0 ? results : showing;
   if (lines.length === 0) return undefined;
   return { lines, look: lookOfSentence(shownSentence(frame.scene)!) };
 }

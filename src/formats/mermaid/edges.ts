@@ -63,7 +63,7 @@ export function partitionEdges(frame: TextFrame): Entry[] {
   const end: Place = { at: frame.axis.moments!.all.length, event: NO_EVENT, phase: 'close' };
   const starts = frame.events.filter((event) => kind[event] === KIND.partition);
   return starts.flatMap((start) => {
-    const band: Band = { look: 'partition' };
+    const band: Band = { look: 'partition', start };
     const heal = partner[start]!;
     const isHealed = heal > start && heal < frame.to;
     const close = isHealed ? placeOfEvent(frame, heal, 'close') : end;

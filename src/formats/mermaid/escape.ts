@@ -23,9 +23,17 @@ export function mermaidText(lines: readonly string[]): string {
   return lines.map((line) => escapeLine(line, allowColons)).join('<br/>');
 }
 
+/** Returns a line as Mermaid displays it. */
+export function plainLine(text: string): string {
+  return oneLine(text).replaceAll('\u00a0', ' ').trim() || '(no text)';
+}
+
+export function plainName(text: string): string {
+  return plainLine(truncateText(text, MAX_NAME_CHARS));
+}
+
 function escapeLine(text: string, allowColons: boolean): string {
-  const line = oneLine(text).replaceAll('\u00a0', ' ').trim();
-  if (line === '') return '(no text)';
+  const line = plainLine(text);
   return [...isolateRtl(line)]
     .map((character, at) =>
       SAFE.test(character) ||

@@ -45,16 +45,18 @@ type ValuesByNode = ReadonlyMap<number, readonly ValueChange[]>;
 
 export function factsOf(sources: FactSources): Fact[] {
   const { frame, range, periods } = sources;
-  const cards = [...recordedCardsIn(frame.scene, range), ...rejectionCards(frame.scene, range)];
+  const readings = recordedCardsIn(frame.scene, range);
+  const rejections = rejectionCards(frame.scene, range);
   const values = valueChangesOf(frame.scene, range, nodesIn(frame));
   const replaced = new Set([
-    ...cards.flatMap((card) => card.replaced),
+    ...[...readings, ...rejections].flatMap((card) => card.replaced),
     ...replacedByPeriods(frame.scene, periods),
     ...replacedByValues(sources, values),
   ]);
   return [
     ...clockFacts(sources),
-    ...cards.map((card) => factAt(sources, card.event, { text: cardText(card) })),
+    ...readings.map((card) => readingFact(sources, card)),
+    ...rejections.map((card) => factAt(sources, card.event, { text: cardText(card) })),
     ...eventFacts(sources, replaced),
     ...periodFacts(frame, range, periods),
     ...valueFacts(frame.scene, values),
@@ -91,6 +93,12 @@ function clockFacts(sources: FactSources): Fact[] {
     const text = sources.clockText?.(event);
     return text ? [factAt(sources, event, { text })] : [];
   });
+}
+
+function readingFact(sources: FactSources, card: CardContent): Fact {
+  const { event, items } = card;
+  const hasDial = items.some((item) => 'text' in item && item.hasDial === true);
+  return factAt(sources, event, { text: cardText(card), sign: { is: 'reading', event, hasDial } });
 }
 
 /** Without its bars, an uncertainty interval needs a name. */
@@ -170,6 +178,6 @@ function withVotes({ frame, isStory }: FactSources, event: number, label: string
   const { scene } = frame;
   const row = quorumRowAt(scene.tracks.of(quorumChanges.id, scene.columns.node[event]!), event);
   const hasVotes = row !== undefined && !(isStory && isSuperseded(frame, event));
-  if (hasVotes) return voteParagraphs(scene, event, row, label);
+  if (hasVotes) return voteParagraphs(frame, event, row, label);
   return label === '' ? [] : [{ text: label }];
 }

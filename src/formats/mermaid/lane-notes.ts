@@ -7,7 +7,7 @@ import { mainEventOf } from '../../diagram/structure/moments';
 import { eventsAt } from '../../diagram/structure/positions';
 import { KIND } from '../../trace/trace';
 import type { Entry } from './constraints';
-import { paragraphsOf } from './note-text';
+import { noteTextOf } from './note-text';
 import type { Fact, NamedVariables } from './note-text';
 import { NO_EVENT, byPlace, deliveryBefore, placeOfEffect } from './places';
 import type { Place } from './places';
@@ -47,7 +47,7 @@ function noteOf(frame: TextFrame, facts: readonly Fact[], place: Place, named: N
   const isFault = events.some((event) => STATUS_KINDS.has(frame.scene.columns.kind[event]!));
   const valueEvent = facts.findLast(({ gist }) => gist !== undefined)?.event;
   return {
-    statement: { is: 'note', lane, at, events, valueEvent, paragraphs: paragraphsOf(facts, named) },
+    statement: { is: 'note', lane, at, events, valueEvent, ...noteTextOf(facts, named) },
     place,
     point: { role: isFault ? 'fault' : 'note', place, lane },
   };

@@ -2,11 +2,15 @@
 import { displayWidth } from '../../base/text';
 import { isRepeatedIn } from '../../diagram/content/repeats';
 import type { Position } from '../../diagram/structure/positions';
+import type { Note, NotePart, NoteSign } from './statements';
 
 export interface Paragraph {
   readonly text: string;
   /** Set if the other paragraphs imply this one. A long note omits it. */
   readonly isOptional?: boolean;
+  readonly sign?: NoteSign;
+  /** The text in the view, if a sign shows some of it. '' if the sign shows all. */
+  readonly signedText?: string | undefined;
 }
 
 /** One paragraph of the note on a lane. */
@@ -43,8 +47,28 @@ const MAX_JOINED_WIDTH = 36;
 export type NamedVariables = Map<number, string>;
 
 /** Call for the notes of a lane in order. */
-export function paragraphsOf(mark: readonly Fact[], named: NamedVariables): string[] {
+export function noteTextOf(mark: readonly Fact[], named: NamedVariables): Pick<Note, 'paragraphs' | 'parts'> {
   const paragraphs = withoutRepetitions(mark, named);
+  const hasSigns = paragraphs.some(({ sign }) => sign !== undefined);
+  return { paragraphs: shortened(paragraphs), ...(hasSigns && { parts: partsOf(paragraphs) }) };
+}
+
+/** A clock reading stands alone. A count of votes keeps the paragraphs that follow from it. */
+function partsOf(paragraphs: readonly Paragraph[]): NotePart[] {
+  const groups: Paragraph[][] = [];
+  for (const [k, paragraph] of paragraphs.entries()) {
+    if (k === 0 || paragraph.sign !== undefined || paragraphs[k - 1]!.sign?.is === 'reading') groups.push([]);
+    groups.at(-1)!.push(paragraph);
+  }
+  return groups.map((group) => {
+    const signed = group
+      .map((each) => ({ ...each, text: each.signedText ?? each.text }))
+      .filter(({ text }) => text !== '');
+    return { sign: group[0]!.sign, paragraphs: shortened(signed.length > 0 ? signed : group) };
+  });
+}
+
+function shortened(paragraphs: readonly Paragraph[]): string[] {
   const isLong = estimatedLines(paragraphs) > MAX_NOTE_LINES;
   const kept = isLong ? paragraphs.filter(({ isOptional }) => isOptional !== true) : paragraphs;
   return joinShortest(kept.map(({ text }) => text));

@@ -17,6 +17,7 @@ export function withResultLabel({ scene }: TextFrame, content: SequenceContent):
     at: last.at,
     events: last.events.slice(0, 1),
     paragraphs: [SENTENCE_SIGNS[ring.look] + text],
+    partitions: last.partitions ?? [],
     ...(last.loop !== undefined && { loop: last.loop }),
   };
   return {

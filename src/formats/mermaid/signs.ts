@@ -7,7 +7,6 @@ import type { TextFrame } from '../../diagram/content/text-frame';
 import { valueColoursOf } from '../../diagram/content/value-colours';
 import type { ValueColours } from '../../diagram/content/value-colours';
 import type { Scene } from '../../diagram/scene/scene';
-import { isFutureHidden } from '../../diagram/scene/viewpoint';
 import type { SequenceSigns } from '../../diagram/content/sequence/signs';
 import { KIND } from '../../trace/trace';
 import { settingOf } from './heads';
@@ -18,8 +17,6 @@ import type { Arrow, Note, SequenceContent } from './statements';
 export function signsOf(frame: TextFrame, { ring, statements }: SequenceContent, whole: Scene): SequenceSigns {
   const lines = statements.filter(isLine);
   const values = valueColoursOf(whole);
-  const isInFlight = (line: Arrow | Note): boolean =>
-    isFutureHidden(frame.scene.seenBy) && line.is === 'arrow' && line.fate === 'unknown';
   return {
     hasPresentHeads: whole.info.header.seed !== undefined && whole.info.comparison === undefined,
     heads: nodesIn(frame).map((node) => {
@@ -27,7 +24,6 @@ export function signsOf(frame: TextFrame, { ring, statements }: SequenceContent,
       return { colour, icon, node, setting: settingOf(whole, node) };
     }),
     colours: lines.map((line) => (line.is === 'arrow' ? arrowColour(whole, line) : noteColour(whole, values, line))),
-    inFlight: lines.flatMap((line, k) => (isInFlight(line) ? k : [])),
     result: ring && {
       look: ring.look,
       isAtCause: isRingAtCause(frame),
@@ -46,9 +42,13 @@ function arrowColour(scene: Scene, { events, fate }: Arrow): string {
 }
 
 /** A note has the colour of its value, or else that of its votes or its send. A crash is red. */
-function noteColour(scene: Scene, values: ValueColours | undefined, { events, isResult, valueEvent }: Note): string {
+function noteColour(
+  scene: Scene,
+  values: ValueColours | undefined,
+  { events, isResult, sign, valueEvent }: Note,
+): string {
   const { kind } = scene.columns;
-  if (isResult === true) return '';
+  if (isResult === true || sign?.is === 'reading') return '';
   if (events.some((event) => kind[event] === KIND.crash)) return 'lost';
   if (valueEvent !== undefined) return values?.storedBy(valueEvent) ?? '';
   const quorum = events.find((event) => kind[event] === KIND.quorum);

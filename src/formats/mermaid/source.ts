@@ -21,8 +21,10 @@ const ARROW_HEADS = { filled: '>>', both: '>>', open: ')', none: '>', cross: 'x'
 
 /** `viewPx` is the width of the view, and absent for an export. */
 export function sourceOf(content: SequenceContent, viewPx?: number): string {
-  const { spacers = [] } = content;
-  const wrap = createWrapper(spacers.length > 0 ? { ...content, statements: spacers } : content, viewPx);
+  const { isArranged = false, spacers = [] } = content;
+  const wrap = isArranged
+    ? ({ paragraphs }: Arrow | Note) => paragraphs
+    : createWrapper(spacers.length > 0 ? { ...content, statements: spacers } : content, viewPx);
   const print = (line: Arrow | Note): string => `${targetOf(line, content.heads.length)}: ${mermaidText(wrap(line))}`;
   const participants = content.heads.map((lines, lane) => `participant n${lane} as ${mermaidName(lines)}`);
   const out = [...(content.declarations ?? participants)];
@@ -47,7 +49,7 @@ export function sourceOf(content: SequenceContent, viewPx?: number): string {
     ending.clear();
     open = blocks;
   };
-  for (const statement of content.statements) {
+  for (const statement of isArranged ? content.statements.filter(isLine) : content.statements) {
     if (isLine(statement)) {
       enter(blocksAround(statement, bands, content.ring, viewPx === undefined));
       out.push(print(statement));
@@ -79,16 +81,14 @@ function blocksAround(
   ring: SequenceContent['ring'],
   isExport: boolean,
 ): string[] {
-  // The view marks an outage with a column on its lane.
-  const tinted = [...bands].filter(({ look }) => isExport || look === 'partition');
-  const tints = new Set(tinted.map(({ look }) => TINTS[look]));
-  const blocks = [...tints].map((tint) => `rect ${tint}`);
-  if (line.loop !== undefined) blocks.push(`loop ${mermaidText([line.loop])}`);
-  // The view draws a ring around the result.
-  if (isExport && ring?.lines.includes(line)) blocks.push(`rect ${TINTS[ring.look]}`);
+  const loop = line.loop === undefined ? [] : [`loop ${mermaidText([line.loop])}`];
+  // The view has its own signs for all that an export tints.
+  if (!isExport) return loop;
+  const blocks = [...new Set([...bands].map(({ look }) => `rect ${TINTS[look]}`)), ...loop];
+  if (ring?.lines.includes(line)) blocks.push(`rect ${TINTS[ring.look]}`);
   else if (line.hasFailed === true) blocks.push(`rect ${TINTS.failure}`);
-  // The view draws a lost message in red. Mermaid's default is a small black cross.
-  else if (isExport && line.is === 'arrow' && line.fate === 'lost') blocks.push(`rect ${TINTS.lost}`);
+  // Mermaid's default for a lost message is a small black cross.
+  else if (line.is === 'arrow' && line.fate === 'lost') blocks.push(`rect ${TINTS.lost}`);
   return blocks;
 }
 

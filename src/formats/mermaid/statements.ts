@@ -1,4 +1,5 @@
 /** The content of a sequence diagram, before its texts are wrapped and escaped. A lane is an index from the left. */
+import type { Votes } from '../../diagram/content/sequence/rows';
 import type { Position } from '../../diagram/structure/positions';
 import type { ArrowStyle, NotePlace } from '../../trace/authored';
 
@@ -14,12 +15,21 @@ interface Line {
   readonly loop?: string;
   /** True if it shows the failure of a recorded span from which no retry recovered. */
   readonly hasFailed?: boolean;
+  /** In the view: the events of the partitions whose walls pass this line. */
+  readonly partitions?: readonly number[];
+  /** In the view: the position of the wall that stops this message, or that this note names. */
+  readonly wall?: number | undefined;
 }
 
 export interface Arrow extends Line {
   readonly is: 'arrow';
   readonly from: number;
   readonly to: number;
+  readonly send?: number;
+  /** The label of a lost message without its fate, and whether that fate says more than “lost”. */
+  readonly loss?: { readonly label: string; readonly hasReason: boolean };
+  /** In the view: the text beside the cross. */
+  readonly remark?: string;
   readonly isResponse: boolean;
   readonly fate: 'delivered' | 'lost' | 'unknown';
   /** The head that the author of a diagram chose for a delivered message. */
@@ -39,7 +49,16 @@ export interface Note extends Line {
   readonly valueEvent?: number | undefined;
   /** True for the label of the result. */
   readonly isResult?: boolean;
+  /** Set if the note has votes or clock readings. The view draws each part as a note with its `sign`. */
+  readonly parts?: readonly NotePart[];
+  readonly sign?: NoteSign | undefined;
 }
+
+export type NotePart = Pick<Note, 'paragraphs' | 'sign'>;
+
+export type NoteSign =
+  | { readonly is: 'reading'; readonly event: number; readonly hasDial: boolean }
+  | ({ readonly is: 'votes' } & Votes);
 
 /** The start or the end of an activation bar. */
 export interface BarEdge {
@@ -50,7 +69,7 @@ export interface BarEdge {
 }
 
 /** A period with a background: a partition, or an outage of one lane. */
-export type Band = { readonly look: 'partition' } | Outage;
+export type Band = { readonly look: 'partition'; readonly start: number } | Outage;
 
 /** A period in which the node of a lane makes no progress. */
 export interface Outage {
@@ -86,6 +105,8 @@ export interface SequenceContent {
   readonly declarations?: readonly string[] | undefined;
   /** From top to bottom. */
   readonly statements: readonly Statement[];
+  /** True if the view arranges the lines. It then also wraps their texts, and draws the bars and the backgrounds. */
+  readonly isArranged?: boolean;
   /** Further lines that only reserve their width. */
   readonly spacers?: readonly (Arrow | Note)[];
   readonly ring:

@@ -2,6 +2,7 @@
  * Breaks the texts of a sequence diagram into lines. Mermaid moves two adjacent lanes apart for the text between them,
  * but not for a text that spans more lanes. The line lengths therefore come from an estimate of its layout.
  */
+import { breakLines } from '../../diagram/content/sequence/line-breaks';
 import { SEQUENCE_LAYOUT } from '../../diagram/sequence-layout';
 import { isLine } from './statements';
 import type { Arrow, Note, SequenceContent } from './statements';
@@ -77,39 +78,7 @@ function gapsOf({ heads, statements }: SequenceContent, layout: Layout, laneEm: 
 
 /** Each paragraph starts a new line. A word is split only if it is longer than `wordEm`. */
 function wrapAll({ paragraphs }: Arrow | Note, maxEm: number, wordEm = MARGIN_EM): string[] {
-  return paragraphs.flatMap((text) => wrap(text.trim().replace(/[\t\n\r ]+/g, ' '), maxEm, wordEm));
-}
-
-/** A space after punctuation or before a bracket, except within a list such as “a, b and c”. */
-const CLAUSE_END = /(?<=[:.;]) |(?<=,) (?!(?:[^ ,]+, ){0,9}[^ ,]+ (?:and|or) )| (?=[([])/;
-
-/** Breaks between clauses if that needs no more lines, and otherwise into lines of about equal length. */
-function wrap(text: string, maxEm: number, wordEm: number): string[] {
-  if (widthEm(text) <= maxEm) return [text];
-  // A number stays with its unit, and an operator with its right operand.
-  const words = text.split(/(?<![≥≤✓✗→←·=]) (?!(?:[µm]?s|min|%)(?:[ ,.:)]|$))/).flatMap((word) => split(word, wordEm));
-  const { length } = fill(words, maxEm);
-  for (const boundary of [/ (?=[([])/, /(?<=[:.;]) | (?=[([])/, CLAUSE_END]) {
-    const clauses = fill(text.split(boundary), maxEm);
-    if (clauses.length <= length && clauses.every((line) => widthEm(line) <= maxEm)) return clauses;
-  }
-  let em = maxEm;
-  while (em > 1 && fill(words, em - 1).length === length) em--;
-  return fill(words, em);
-}
-
-function split(word: string, maxEm: number): string[] {
-  return widthEm(word) <= maxEm ? [word] : fill([...word], maxEm, '');
-}
-
-function fill(parts: readonly string[], maxEm: number, separator = ' '): string[] {
-  const lines: string[] = [];
-  for (const part of parts) {
-    const joined = `${lines.at(-1)}${separator}${part}`;
-    if (lines.length > 0 && widthEm(joined) <= maxEm) lines[lines.length - 1] = joined;
-    else lines.push(part);
-  }
-  return lines;
+  return paragraphs.flatMap((text) => breakLines(text.trim().replace(/[\t\n\r ]+/g, ' '), maxEm, wordEm, widthEm));
 }
 
 /** Estimates a width by character class, because capitals or Cyrillic would overflow a box sized for the average. */

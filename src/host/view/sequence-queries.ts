@@ -26,7 +26,8 @@ export async function sequenceIn(
   const scene = { ...scenes.get(run)!, sentence: sentenceOf(trace), explanation: explainedOf(trace)?.explanation };
   if (hiddenFrom === undefined) return sequenceOf(scene, options);
   const past = { ...(await sceneBefore(run, hiddenFrom)), sentence: showsResult === true ? scene.sentence : undefined };
-  return sequenceOf(past, { ...options, whole: { scene, events: wholeEvents ?? [] } });
+  const folds = part.folds.filter(({ to }) => to <= hiddenFrom);
+  return sequenceOf(past, { ...options, folds, whole: { scene, events: wholeEvents ?? [], folds: part.folds } });
 }
 
 /** `changes` returns the track changes of two compared runs. */

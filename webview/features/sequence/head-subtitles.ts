@@ -4,15 +4,10 @@ import type { HeadFacts } from '../../../src/diagram/content/head-facts';
 import { headSubtitle, headTooltip } from '../../../src/diagram/content/head-text';
 import type { SequenceSigns } from '../../../src/diagram/content/sequence/signs';
 import { textWidthPx } from '../../../src/diagram/layout/labels';
-import { SEQUENCE_LAYOUT } from '../../../src/diagram/sequence-layout';
 import type { Run, Store } from '../../store/store';
-import { element } from './sequence-picture';
 
 /** As in sign-styles.ts. */
 const FONT_PX = 11;
-const NAME_Y = SEQUENCE_LAYOUT.diagramMarginY + 8;
-const LINE_PX = 19;
-const GAP_PX = 4;
 
 export interface Subtitle {
   readonly name: string;
@@ -29,28 +24,6 @@ export function presentFacts(store: Store, run: Run, heads: SequenceSigns['heads
   return heads.map(({ node, setting }) => {
     const facts = headFacts(run, node, time);
     return setting !== undefined && facts.role === facts.kind ? { ...facts, role: setting } : facts;
-  });
-}
-
-/** Puts all names on one line, and replaces Mermaid's fixed subtitles with empty ones. Call once for a picture. */
-export function createSubtitles(svg: SVGSVGElement): Subtitle[] {
-  const { x: left, y: top, width } = svg.viewBox.baseVal;
-  const heads = [...svg.querySelectorAll('.actor-top')].map((head) => {
-    const box = head.querySelector('rect')!;
-    return { head, x: box.x.baseVal.value + box.width.baseVal.value / 2 };
-  });
-  heads.sort((a, b) => a.x - b.x);
-  return heads.map(({ head, x }, lane) => {
-    const name = (head.querySelector('tspan') ?? head.querySelector('text')!).textContent;
-    for (const fixed of head.querySelectorAll('text')) fixed.remove();
-    const nameText = element('text', { x, y: top + NAME_Y, 'dominant-baseline': 'central' });
-    nameText.textContent = name;
-    const text = element('text', { class: 'subtitle', x, y: top + NAME_Y + LINE_PX });
-    const tooltip = element('title', {});
-    head.append(nameText, text, tooltip);
-    const leftPx = lane === 0 ? 2 * (x - left) : x - heads[lane - 1]!.x;
-    const rightPx = lane === heads.length - 1 ? 2 * (left + width - x) : heads[lane + 1]!.x - x;
-    return { name, text, tooltip, maxPx: Math.min(leftPx, rightPx) - GAP_PX };
   });
 }
 

@@ -6,7 +6,8 @@
  * - `label`: the accessible name
  * - `range`: which part of the run is shown, or '' for all of it
  * - `highlight`: the ascending indices of the highlighted lines, where a line is a message or a note
- * - `signs`: the colours, the icons and the result
+ * - `ticks`: the highlighted votes, which stand for their lines
+ * - `signs`: the colours, the icons, the result and the rows of a run
  * - `heads`: the facts of each lane at the current step
  * - `isEnding`: whether the view scrolls to the result instead of the highlight
  * - `noted`: the indices of the lines with a reader's note
@@ -17,7 +18,8 @@
  *
  * Events: `sequence-drawn` {ms} after a new diagram is on screen; `sequence-resized` {widthPx}
  *
- * The old diagram stays until the new one is ready, and of the sources set meanwhile only the last is drawn.
+ * The old diagram stays until the new one is ready, and of the sources set meanwhile only the last is drawn. Mermaid
+ * runs only for a new source. Other signs or another size arrange a copy of its picture.
  */
 import { LitElement, css, html, nothing } from 'lit';
 import type { PropertyValues, TemplateResult } from 'lit';
@@ -28,28 +30,26 @@ import { glyph } from '../../ui/glyphs';
 import { renderMermaid } from '../../ui/mermaid-picture';
 import { panelStyles } from '../../ui/panel-styles';
 import { sequenceStyles } from '../../ui/sequence-styles';
-import { drawIcons, drawSigns } from './draw-signs';
-import { createSubtitles, writeSubtitles } from './head-subtitles';
-import type { Subtitle } from './head-subtitles';
+import { drawHighlight } from './draw-signs';
+import type { TickRef } from './draw-signs';
+import { writeSubtitles } from './head-subtitles';
+import { createFonts, unionOf } from './layout/metrics';
+import type { Box, Fonts } from './layout/metrics';
+import { MAX_FITTED_ROWS } from './layout/plan';
+import { nearestLine, noteBadge } from './line-boxes';
+import type { LineBox } from './line-boxes';
 import { drawOutages } from './outage-columns';
 import type { Outage } from './outage-columns';
-import {
-  HEADS_PX,
-  boxAround,
-  colourHeads,
-  deleteSpacers,
-  measureLines,
-  noteBadge,
-  preparePicture,
-} from './sequence-picture';
-import type { LineBox } from './sequence-picture';
+import { completePicture } from './sequence-picture';
+import type { Picture } from './sequence-picture';
 import { signStyles } from './sign-styles';
 
 /** The width is reported in these steps, so that a small resize does not run Mermaid again. */
 const WIDTH_STEP_PX = 40;
 /** The space that stays visible around the current lines. */
 const MARGIN_PX = 48;
-const HIGHLIGHT_PAD_PX = 4;
+/** The same at an ending, where the cause and the result may need the whole height. */
+const MIN_MARGIN_PX = 4;
 const LINE_LIST = {
   attribute: false,
   hasChanged: (next: unknown, old: unknown): boolean => String(next) !== String(old),
@@ -62,6 +62,7 @@ export class SequenceView extends LitElement {
     label: {},
     range: {},
     highlight: LINE_LIST,
+    ticks: LINE_LIST,
     noted: LINE_LIST,
     outages: { attribute: false },
     colours: { attribute: false },
@@ -73,13 +74,14 @@ export class SequenceView extends LitElement {
     isEnding: { attribute: false },
     active: { type: Boolean },
     problem: {},
-    svg: { state: true },
+    rendered: { state: true },
     failure: { state: true },
   };
   declare source: string;
   declare label: string;
   declare range: string;
   declare highlight: readonly number[];
+  declare ticks: readonly TickRef[];
   declare noted: readonly number[];
   declare outages: readonly Outage[];
   declare colours: readonly string[] | undefined;
@@ -88,22 +90,26 @@ export class SequenceView extends LitElement {
   declare isEnding: boolean;
   declare active: boolean;
   declare problem: string;
-  declare svg: SVGSVGElement | undefined;
+  /** Mermaid's picture, which is never modified. */
+  declare rendered: SVGSVGElement | undefined;
   declare failure: string;
   #drawing = false;
-  /** The source with its signs. An edit can change an icon without changing the source. */
-  #content = '';
-  /** The content that produced `svg` or `failure`. */
-  #drawnContent = '';
-  #lines: readonly LineBox[] = [];
-  #subtitles: readonly Subtitle[] = [];
-  /** The picture to which `#lines` belong. */
-  #measured: SVGSVGElement | undefined;
+  /** The source that produced `rendered` or `failure`. */
+  #renderedSource = '';
+  /** The signs as text, because a new response often has equal ones. */
+  #signsText = '';
+  #fonts: Fonts | undefined;
+  #picture: Picture | undefined;
+  /** The size for which `#picture` is arranged, or undefined if it is outdated. */
+  #arrangedSize: string | undefined;
   readonly #resizes = new ResizeObserver(() => {
     const widthPx = Math.floor(this.clientWidth / WIDTH_STEP_PX) * WIDTH_STEP_PX;
     if (widthPx > 0) this.dispatchEvent(new CustomEvent('sequence-resized', { detail: { widthPx } }));
+    if (!this.active || !this.#isCurrent || widthPx === 0) return;
+    const isResized = this.#arrangedSize !== String(this.#availableSize());
+    if (isResized) this.#arrangedSize = undefined;
     // The sentence of an ending reduces the height after the step.
-    if (this.active && this.isEnding && this.#content === this.#drawnContent) this.#revealSubject();
+    if (isResized || this.isEnding) this.requestUpdate();
     this.#stickHeads();
   });
 
@@ -113,13 +119,14 @@ export class SequenceView extends LitElement {
     this.label = 'Sequence diagram';
     this.range = '';
     this.highlight = [];
+    this.ticks = [];
     this.heads = [];
     this.noted = [];
     this.outages = [];
     this.isEnding = false;
     this.active = false;
     this.problem = '';
-    this.svg = undefined;
+    this.rendered = undefined;
     this.failure = '';
   }
 
@@ -133,44 +140,47 @@ export class SequenceView extends LitElement {
     this.#resizes.disconnect();
   }
 
-  /** Returns the index of the line at a y of the viewport, or -1. */
-  lineAt(clientY: number): number {
-    const matrix = this.#content === this.#drawnContent ? this.svg?.getScreenCTM() : undefined;
-    const scroller = this.#scroller;
-    if (!matrix || !scroller || clientY < scroller.getBoundingClientRect().top + HEADS_PX * matrix.d) return -1;
-    const y = (clientY - matrix.f) / matrix.d;
-    return this.#lines.findIndex(({ bottom }) => y <= bottom);
+  /** Returns the index of the line at a point of the viewport, or -1. */
+  lineAt(clientX: number, clientY: number): number {
+    const visible = this.#visibleRange();
+    if (visible === undefined) return -1;
+    const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(visible.toPicture);
+    return y < visible.top ? -1 : nearestLine(this.#lines, x, y);
   }
 
   /** Returns the range of lines in the viewport. `to` is exclusive. */
   linesOnScreen(): { readonly from: number; readonly to: number } {
-    const { top, bottom } = (this.#scroller ?? this).getBoundingClientRect();
-    const last = this.lineAt(bottom);
+    const { top = -Infinity, bottom = Infinity } = this.#visibleRange() ?? {};
     return {
-      from: Math.max(0, this.lineAt(top + HEADS_PX * zoomOf(this) + 1)),
-      to: last < 0 ? this.#lines.length : last + 1,
+      from: Math.max(
+        0,
+        this.#lines.findIndex((line) => line.bottom > top),
+      ),
+      to: this.#lines.findLastIndex((line) => line.top < bottom) + 1,
     };
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('source') || changed.has('signs'))
-      this.#content = this.source && this.source + JSON.stringify(this.signs ?? '');
+    const signsText = changed.has('signs') ? JSON.stringify(this.signs ?? '') : this.#signsText;
+    if (changed.has('rendered') || signsText !== this.#signsText) this.#arrangedSize = undefined;
+    this.#signsText = signsText;
   }
 
   protected override updated(changed: PropertyValues<this>): void {
+    if (this.source === '') this.#picture?.svg.remove();
     if (!this.active) return;
-    if (this.#content !== this.#drawnContent) return void this.#draw();
-    const { svg } = this;
-    if (svg?.isConnected !== true) return;
-    const isNew = svg !== this.#measured;
-    if (isNew) this.#complete(svg);
+    if (!this.#isCurrent) return void this.#draw();
+    if (this.rendered === undefined || this.#scroller === null) return;
+    const isNew = this.#arrangedSize === undefined || this.#picture?.svg.isConnected !== true;
+    if (isNew) this.#arrange(this.rendered);
+    const picture = this.#picture!;
     // Scroll first, while the layout is still clean.
     this.#revealSubject();
     this.#updateCauseButton();
-    this.#drawHighlight(svg);
-    writeSubtitles(this.#subtitles, this.heads);
-    if (isNew || changed.has('outages')) drawOutages(svg, this.#lines, this.outages);
-    if (isNew || changed.has('noted')) this.#drawBadges();
+    drawHighlight(picture.svg, picture.boxes, this.highlight, this.ticks);
+    writeSubtitles(picture.subtitles, this.heads);
+    if (isNew || changed.has('outages')) drawOutages(picture, this.outages);
+    if (isNew || changed.has('noted')) this.#drawBadges(picture);
     if (isNew) this.#stickHeads();
   }
 
@@ -186,8 +196,8 @@ export class SequenceView extends LitElement {
     return html`
       ${this.range === '' ? nothing : html`<p class="window quiet">${this.range}</p>`}
       <div class="scroller" tabindex="0" role="region" aria-label=${this.label}
-        aria-busy=${this.#content !== this.#drawnContent} @scroll=${this.#onScroll}>
-        ${this.source === '' ? nothing : (this.svg ?? html`<p class="empty">Drawing…</p>`)}
+        aria-busy=${!this.#isCurrent} @scroll=${this.#onScroll}>
+        ${this.source === '' || this.rendered !== undefined ? nothing : html`<p class="empty">Drawing…</p>`}
       </div>
       <button class="cause-above" hidden @click=${this.#revealCause}>↑ Show the cause</button>
     `;
@@ -197,14 +207,14 @@ export class SequenceView extends LitElement {
     if (this.#drawing) return;
     this.#drawing = true;
     try {
-      while (this.active && this.#content !== this.#drawnContent) {
-        const [source, content] = [this.source, this.#content];
+      while (this.active && !this.#isCurrent) {
+        const { source } = this;
         const started = performance.now();
-        const result = source === '' ? { picture: undefined } : await renderDiagram(source, this);
+        const result = source === '' ? { picture: undefined } : await renderMermaid(source, this);
         // Discard the result if the source has changed meanwhile.
-        if (content !== this.#content) continue;
-        this.#drawnContent = content;
-        this.svg = 'picture' in result ? result.picture : undefined;
+        if (source !== this.source) continue;
+        this.#renderedSource = source;
+        this.rendered = 'picture' in result ? result.picture : undefined;
         this.failure = 'failure' in result ? result.failure : '';
         await this.updateComplete;
         this.dispatchEvent(new CustomEvent('sequence-drawn', { detail: { ms: performance.now() - started } }));
@@ -214,18 +224,43 @@ export class SequenceView extends LitElement {
     }
   }
 
-  /** Measures a new picture, and adds what Mermaid cannot draw. */
-  #complete(svg: SVGSVGElement): void {
+  #arrange(rendered: SVGSVGElement): void {
     const { colours, signs } = this;
-    const lines = measureLines(svg);
-    this.#measured = svg;
-    this.#lines = lines.slice(0, signs?.colours.length);
-    deleteSpacers(svg, lines, this.#lines.length);
-    this.#subtitles = signs?.hasPresentHeads === true ? createSubtitles(svg) : [];
-    if (signs === undefined) return;
-    if (colours === undefined) drawIcons(svg, signs.heads);
-    else colourHeads(svg, colours);
-    drawSigns(svg, this.#lines, signs);
+    const fonts = (this.#fonts ??= createFonts(getComputedStyle(this).fontFamily));
+    const [widthPx, heightPx] = this.#availableSize();
+    const svg = rendered.cloneNode(true) as SVGSVGElement;
+    this.#picture?.svg.remove();
+    this.#scroller!.prepend(svg);
+    this.#picture = completePicture(svg, { colours, fonts, heightPx, signs, widthPx });
+    this.#arrangedSize = String([widthPx, heightPx]);
+  }
+
+  /** Returns the width and the height as far as the picture depends on them. A long picture is slow to arrange. */
+  #availableSize(): [number, number] {
+    const [scroller, rows] = [this.#scroller, this.signs?.rows];
+    if (scroller === null || rows === undefined) return [0, 0];
+    // Both sizes are rounded, and a fraction of a pixel would add a scrollbar.
+    const [widthPx, heightPx] = [scroller.clientWidth - 1, scroller.offsetHeight - 1];
+    const isLong = (rows.whole ?? rows.shown).length > MAX_FITTED_ROWS;
+    return isLong ? [widthPx - (widthPx % WIDTH_STEP_PX), 0] : [widthPx, heightPx];
+  }
+
+  /** Returns the part of the picture below the heads, in its coordinates. */
+  #visibleRange(): { readonly top: number; readonly bottom: number; readonly toPicture: DOMMatrix } | undefined {
+    const [scroller, picture] = [this.#scroller, this.#picture];
+    const toPicture = this.#isCurrent ? picture?.svg.getScreenCTM()?.inverse() : undefined;
+    if (!scroller || !toPicture) return undefined;
+    const { top, bottom } = scroller.getBoundingClientRect();
+    const yOf = (clientY: number): number => new DOMPoint(0, clientY).matrixTransform(toPicture).y;
+    return { top: yOf(top) + picture!.headsPx, bottom: yOf(bottom), toPicture };
+  }
+
+  get #isCurrent(): boolean {
+    return this.source === this.#renderedSource;
+  }
+
+  get #lines(): readonly LineBox[] {
+    return this.#picture?.boxes ?? [];
   }
 
   #boxesOf(lines: readonly number[]): LineBox[] {
@@ -240,33 +275,30 @@ export class SequenceView extends LitElement {
     if (this.isEnding) ranges.unshift(result.length > 0 ? this.#lines.slice(0, 1) : this.#lines.slice(-1));
     if (this.isEnding || result.includes(highlighted.at(-1)!)) ranges.push(result, result.slice(-1));
     for (const lines of ranges) if (lines.length > 0) this.#reveal(lines[0]!, lines.at(-1)!);
+    if (this.isEnding && highlighted.length > 0 && result.length > 0) this.#revealTogether([...highlighted, ...result]);
   }
 
-  #drawHighlight(svg: SVGSVGElement): void {
-    for (const box of svg.querySelectorAll('.highlight')) box.remove();
-    for (const group of svg.querySelectorAll('.highlighted')) group.classList.remove('highlighted');
-    for (const line of this.#boxesOf(this.highlight)) {
-      line.group.classList.add('highlighted');
-      svg.prepend(boxAround([line], 'highlight', HIGHLIGHT_PAD_PX, -1));
-    }
+  /** Gives up the margins, if that shows all of the lines. */
+  #revealTogether(lines: readonly LineBox[]): void {
+    const [box, visible] = [unionOf(lines), this.#visibleRange()];
+    if (visible === undefined || box.bottom - box.top + 2 * MIN_MARGIN_PX > visible.bottom - visible.top) return;
+    this.#reveal({ ...lines.at(-1)!, top: box.top }, box, MIN_MARGIN_PX);
   }
 
-  #drawBadges(): void {
-    const { svg } = this;
-    if (!svg) return;
+  #drawBadges({ boxes, heads, svg }: Picture): void {
     for (const badge of svg.querySelectorAll('.badge')) badge.remove();
-    const boxes = this.#boxesOf(this.noted);
-    // The lane heads stay on top.
-    svg.lastElementChild!.before(...boxes.map((box) => noteBadge(svg, box)));
+    heads.before(...this.noted.filter((line) => line < boxes.length).map((line) => noteBadge(svg, boxes, line)));
   }
 
   /** Scrolls lines into view, by the minimum distance and without scrolling any ancestor. The first has priority. */
-  #reveal(first: LineBox, last: LineBox): void {
-    const [scroller, matrix] = [this.#scroller, this.svg?.getScreenCTM()];
+  #reveal(first: Box, last: Box, marginPx = MARGIN_PX): void {
+    const [scroller, matrix] = [this.#scroller, this.#picture?.svg.getScreenCTM()];
     if (!scroller || !matrix) return;
     const viewport = scroller.getBoundingClientRect();
-    const start = new DOMPoint(first.left - MARGIN_PX, first.top - HEADS_PX - MARGIN_PX).matrixTransform(matrix);
-    const end = new DOMPoint(first.right + MARGIN_PX, last.bottom + MARGIN_PX).matrixTransform(matrix);
+    const start = new DOMPoint(first.left - marginPx, first.top - this.#picture!.headsPx - marginPx).matrixTransform(
+      matrix,
+    );
+    const end = new DOMPoint(first.right + marginPx, last.bottom + marginPx).matrixTransform(matrix);
     const zoom = zoomOf(scroller);
     scroller.scrollBy(
       Math.min(start.x - viewport.left, Math.max(0, end.x - viewport.right)) / zoom,
@@ -277,8 +309,8 @@ export class SequenceView extends LitElement {
   /** Returns the highlighted lines of an ending that are behind the heads or above them. */
   #causesAbove(): LineBox[] {
     if (!this.isEnding) return [];
-    const { from } = this.linesOnScreen();
-    return this.#boxesOf(this.highlight.filter((line) => line < from));
+    const { top = -Infinity } = this.#visibleRange() ?? {};
+    return this.#boxesOf(this.highlight).filter((line) => line.top + MIN_MARGIN_PX < top);
   }
 
   /** The button is no reactive state, because a render would undo the reader's scrolling. */
@@ -304,12 +336,9 @@ export class SequenceView extends LitElement {
   }
 
   readonly #stickHeads = (): void => {
-    const [scroller, scale] = [this.#scroller, this.svg?.getScreenCTM()?.d];
+    const [scroller, scale] = [this.#scroller, this.#picture?.svg.getScreenCTM()?.d];
     if (scroller && scale)
-      this.svg!.lastElementChild!.setAttribute(
-        'transform',
-        `translate(0 ${(scroller.scrollTop * zoomOf(scroller)) / scale})`,
-      );
+      this.#picture!.heads.setAttribute('transform', `translate(0 ${(scroller.scrollTop * zoomOf(scroller)) / scale})`);
   };
 
   static override styles = [
@@ -322,7 +351,7 @@ position: relative;
 }
 .cause-above {
 position: absolute;
-top: ${HEADS_PX + 4}px;
+top: 49px;
 left: 8px;
 padding: 3px 8px;
 border: 1px solid var(--outline);
@@ -342,18 +371,11 @@ scrollbar-gutter: stable;
 max-width: 100%;
 overflow: visible;
 height: auto;
-margin-bottom: 12px;
 cursor: pointer;
 user-select: none;
 }
 `,
   ];
-}
-
-async function renderDiagram(source: string, host: HTMLElement): ReturnType<typeof renderMermaid> {
-  const result = await renderMermaid(source, host);
-  if ('picture' in result) preparePicture(result.picture);
-  return result;
 }
 
 if (!customElements.get('fl-sequence-view')) customElements.define('fl-sequence-view', SequenceView);

@@ -2,6 +2,7 @@
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
 import { grouped } from '../../../src/base/count';
+import type { Row } from '../../../src/diagram/content/sequence/rows';
 import { eventOfRow, rowCount, rowsBefore } from '../../../src/diagram/structure/rows';
 import type { Requests } from '../../../src/rpc/messages';
 import { gestureEventAt, momentContext } from '../../store/host/menu-context';
@@ -12,7 +13,7 @@ import { showsResult } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
 import { emit } from '../../ui/emit';
-import { highlightedLines, linesOfRow, rowOf } from './event-lines';
+import { highlightedLines, highlightedTicks, linesOfRow, rowOf } from './event-lines';
 import { presentFacts } from './head-subtitles';
 import './sequence-view';
 import type { SequenceView } from './sequence-view';
@@ -71,6 +72,7 @@ export function createSequence(
         .outages=${shown?.outages ?? NO_OUTAGES}
         .colours=${shown?.colours}
         .highlight=${active ? currentHighlightLines() : []}
+        .ticks=${active && currentRunLines().length > 0 ? highlightedTicks(store, store.run!, currentRows()) : []}
         .noted=${active ? [...notedLines().keys()] : []}
         .signs=${shown?.signs}
         .heads=${active ? currentHeads() : []}
@@ -141,13 +143,13 @@ export function createSequence(
     requestedStep = step;
     isLoading = true;
     const events = Int32Array.from({ length: to - from }, (_, k) => eventOfRow(visible.rows, from + k));
-    const folds = [...events].flatMap((event) => {
+    const wholeEvents = hiddenFrom === undefined ? undefined : shortStoryOf(store);
+    const folds = [...(wholeEvents ?? events)].flatMap((event) => {
       const fold = visible.foldOf(event);
-      return fold === undefined || fold.to > (hiddenFrom ?? Infinity) ? [] : [{ ...fold, event }];
+      return fold === undefined ? [] : [{ ...fold, event }];
     });
     const lanes = { laneOrder: view.laneOrder, hiddenLanes: view.hiddenLanes, laneOwners: owners };
-    const future =
-      hiddenFrom === undefined ? {} : { hiddenFrom, showsResult: hasResult, wholeEvents: shortStoryOf(store) };
+    const future = hiddenFrom === undefined ? {} : { hiddenFrom, showsResult: hasResult, wholeEvents };
     transport
       .request('sequence', { run: run.number, step, events, folds, story, clocks, viewPx, ...future, ...lanes })
       .then(
@@ -180,7 +182,11 @@ export function createSequence(
   /** The label of the result repeats an event of the line above it, and is never highlighted. */
   function currentHighlightLines(): number[] {
     const lines = currentRunLines().map((events, line) => (line === loaded?.signs?.result?.label ? [] : events));
-    return lines.length === 0 ? [] : highlightedLines(store, store.run!, lines);
+    return lines.length === 0 ? [] : highlightedLines(store, store.run!, lines, currentRows());
+  }
+
+  function currentRows(): readonly Row[] {
+    return loaded?.signs?.rows?.shown ?? [];
   }
 
   /** Returns the event of a reader's note for each line that has one. A note could reveal the answer to a question. */
@@ -198,22 +204,22 @@ export function createSequence(
     return noted;
   }
 
-  function openNote({ currentTarget, clientY }: MouseEvent): void {
-    const view = currentTarget as SequenceView;
-    const event = notedLines().get(view.lineAt(clientY));
+  function openNote(view: SequenceView, badge: SVGElement): void {
+    const event = notedLines().get(Number(badge.dataset['line']));
     if (event === undefined) return;
     store.goTo(event);
     emit(view, 'show-note', { index: event });
   }
 
   /** A line between two steps, such as the expiry of a lease, selects the next step. */
-  function eventAt({ currentTarget, clientY }: MouseEvent): number | undefined {
-    const line = (currentTarget as SequenceView).lineAt(clientY);
+  function eventAt({ currentTarget, clientX, clientY }: MouseEvent): number | undefined {
+    const line = (currentTarget as SequenceView).lineAt(clientX, clientY);
     return line < 0 ? undefined : currentRunLines().find((events, k) => k >= line && events.length > 0)?.[0];
   }
 
   function select(mouse: MouseEvent): void {
-    if ((mouse.composedPath()[0] as Element).matches('.badge')) return openNote(mouse);
+    const target = mouse.composedPath()[0] as SVGElement;
+    if (target.matches('.badge')) return openNote(mouse.currentTarget as SequenceView, target);
     const event = eventAt(mouse);
     if (event === undefined) return;
     if (mouse.shiftKey) return store.mark(event);

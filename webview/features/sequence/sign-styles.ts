@@ -31,7 +31,7 @@ export const signStyles = css`
     --arrow: var(--hue, var(--ink));
     --text: color-mix(in srgb, var(--arrow) 60%, var(--ink));
   }
-  .scroller svg [data-colour] :is(.messageText, .noteText, .name) {
+  .scroller svg [data-colour] :is(.messageText, .noteText, .name, .remark) {
     fill: var(--text);
   }
   .note {
@@ -53,6 +53,100 @@ export const signStyles = css`
   }
   .envelope {
     stroke: var(--arrow);
+  }
+  .cross {
+    stroke: var(--arrow);
+    stroke-width: 2.4;
+    stroke-linecap: round;
+  }
+  .scroller svg :is(.remark, .loopText) {
+    paint-order: stroke;
+    stroke: var(--ground);
+    stroke-width: 3px;
+  }
+  .bar {
+    fill: color-mix(in srgb, var(--ink) 16%, var(--ground));
+    stroke: var(--outline);
+  }
+  .failed,
+  .partition {
+    fill: color-mix(in srgb, var(--work) 13%, transparent);
+    stroke: var(--vscode-contrastBorder, none);
+  }
+  .failed {
+    fill: color-mix(in srgb, var(--lost) 20%, transparent);
+  }
+  [data-look='across'] .note {
+    fill: color-mix(in srgb, var(--ink) 6%, var(--ground));
+    stroke: var(--vscode-contrastBorder, none);
+  }
+  [data-look='clock'],
+  [data-look='reading'] {
+    --hue: var(--time);
+  }
+  :is([data-look='clock'], [data-look='reading']) .note {
+    rx: 9px;
+  }
+  .scroller svg :is([data-look='clock'], [data-look='reading'], [data-look='wall']) text {
+    fill: color-mix(in srgb, var(--hue) 60%, var(--ink));
+    font-weight: 600;
+  }
+  .dial {
+    fill: none;
+    stroke: var(--hue);
+    stroke-width: 1.3;
+  }
+  [data-look='wall'] {
+    --hue: var(--warn);
+  }
+  [data-look='wall'] .note {
+    stroke: none;
+  }
+  .wall {
+    stroke: var(--warn);
+    stroke-width: 2.5;
+    stroke-dasharray: 9 5;
+  }
+  .votes.late {
+    --hue: var(--quiet);
+  }
+  .vote-band {
+    stroke: color-mix(in srgb, var(--hue) 28%, transparent);
+    stroke-width: 7;
+  }
+  .tick {
+    fill: var(--ground);
+    stroke-linecap: round;
+  }
+  .tick.granted {
+    fill: var(--hue);
+  }
+  .tick.refused {
+    stroke: var(--bad);
+    stroke-width: 1.7;
+  }
+  .tick.missing {
+    stroke: var(--quiet);
+    stroke-width: 1.1;
+  }
+  .tick-count {
+    font-size: 11px;
+  }
+  .tick-check {
+    fill: none;
+    stroke: var(--ground);
+    stroke-width: 2;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .overlap {
+    fill: none;
+    stroke: var(--good);
+    stroke-width: 1.5;
+  }
+  .scroller svg text.remark.overlap-label {
+    fill: color-mix(in srgb, var(--good) 80%, var(--ink));
+    font-weight: 600;
   }
   .highlight {
     fill: var(--highlight, none);

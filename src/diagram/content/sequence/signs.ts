@@ -1,5 +1,6 @@
 /** The signs of the story that Mermaid's syntax cannot express. The view adds them to Mermaid's picture. */
 import type { HeadFacts } from '../head-facts';
+import type { RunRows } from './rows';
 
 export interface SequenceSigns {
   readonly heads: readonly SequenceHead[];
@@ -7,8 +8,8 @@ export interface SequenceSigns {
   readonly hasPresentHeads?: boolean;
   /** The colour class of each line, or ''. A line is a message or a note. */
   readonly colours: readonly string[];
-  /** The lines of the messages that have not arrived yet. */
-  readonly inFlight: readonly number[];
+  /** Absent for an author's diagram, which keeps Mermaid's layout. */
+  readonly rows?: RunRows | undefined;
   readonly result: SequenceResult | undefined;
 }
 

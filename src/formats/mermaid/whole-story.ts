@@ -1,0 +1,76 @@
+/**
+ * Keeps the picture in place while the future is hidden. The source has the lines of the whole story at every step, so
+ * Mermaid runs once. The view shows only the lines of the past, with the texts that they have so far.
+ */
+import type { TextFrame } from '../../diagram/content/text-frame';
+import type { Scene } from '../../diagram/scene/scene';
+import { MERMAID_MAX_CHARS } from '../../diagram/sequence-layout';
+import { clockTextOf } from './clocks';
+import type { ClockChoice } from './clocks';
+import { contentOf } from './content';
+import { MAX_STEADY_NODES, frameOf } from './frame';
+import type { FoldedPart } from './frame';
+import { wallsOf } from './sign-notes';
+import type { Walls } from './sign-notes';
+import { sourceOf } from './source';
+import { isLine } from './statements';
+import type { Arrow, Note, SequenceContent } from './statements';
+
+type Line = Arrow | Note;
+
+export interface WholeRun {
+  readonly scene: Scene;
+  /** The visible events, or none if they are too many. */
+  readonly events: ArrayLike<number>;
+  readonly folds?: FoldedPart['folds'];
+}
+
+export interface WholeStory {
+  readonly frame: TextFrame;
+  readonly content: SequenceContent;
+  readonly walls: Walls;
+  /** The sends that have a note. A note that appeared later would move the rows below it. */
+  readonly splitSends: ReadonlySet<number>;
+}
+
+interface ViewOptions extends FoldedPart {
+  readonly story?: boolean;
+  readonly clock?: ClockChoice;
+  readonly viewPx?: number;
+}
+
+/** Returns undefined if the story is too large, or if its lanes depend on the step. */
+export function wholeStoryOf({ scene, events, folds = [] }: WholeRun, options: ViewOptions): WholeStory | undefined {
+  if (options.story !== true || events.length === 0 || scene.columns.nodes.length > MAX_STEADY_NODES) return undefined;
+  const frame = frameOf(scene, Array.from(events), { ...options, folds });
+  const walls = wallsOf(frame);
+  const content = contentOf(frame, true, undefined, options.clock && clockTextOf(frame, options.clock), { walls });
+  // The lines that only the past has need space too.
+  if (sourceOf({ ...content, isArranged: true }, options.viewPx).length > MERMAID_MAX_CHARS / 2) return undefined;
+  const splitSends = new Set(
+    content.statements.flatMap((line) => (line.is === 'note' && line.isSend ? line.events : [])),
+  );
+  return { frame, content, walls, splitSends };
+}
+
+/** Returns the lines of the source, and the index of each shown line among them. */
+export function sourceLinesOf(
+  shown: SequenceContent,
+  whole: WholeStory | undefined,
+): { readonly lines: readonly Line[]; readonly indices: readonly number[] } {
+  const lines = whole?.content.statements.filter(isLine) ?? [];
+  const unusedKeys = lines.map(keyOf);
+  const indices = shown.statements.filter(isLine).map((line) => {
+    const index = unusedKeys.indexOf(keyOf(line));
+    if (index < 0) return lines.push(line) - 1;
+    unusedKeys[index] = '';
+    return index;
+  });
+  return { lines, indices };
+}
+
+/** A key is the same at every step, although the text and the fate of its line may change. */
+function keyOf(line: Line): string {
+  if (line.is === 'arrow') return [line.is, line.send, line.from, line.to, line.loop].join();
+  return [line.is, line.lane, line.at, line.isSend, line.isResult, line.sign?.is, line.loop].join();
+}

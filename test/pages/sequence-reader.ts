@@ -1,0 +1,52 @@
+/** Measures the sequence diagram as the browser has drawn it, independently of the view's own layout. */
+
+/** Runs in the page. Waits until the picture belongs to the current step. Needs `&track-work`. */
+export async function sequenceSettled(): Promise<void> {
+  const isDrawn = (view: Element): boolean =>
+    view.shadowRoot!.querySelector('.scroller[aria-busy=false] > svg') !== null;
+  do await window.whenIdle();
+  while (window.fakeHost.pending > 0 || ![...document.querySelectorAll('fl-sequence-view')].every(isDrawn));
+}
+
+/** Runs in the page. Positions are relative to the picture, which can scroll. */
+export function readSequence() {
+  const root = document.querySelector('fl-sequence-view')!.shadowRoot!;
+  const scroller = root.querySelector('.scroller')!;
+  const picture = scroller.querySelector('svg')!.getBoundingClientRect();
+  const all = (selector: string): Element[] => [...root.querySelectorAll(selector)];
+  const marks = all('svg :is(text, .icon, .cross, .envelope, .tick, .note, .message > line)').map((mark) => ({
+    name: mark.textContent || mark.classList.value,
+    box: mark.getBoundingClientRect(),
+    // The heads cover the rows that scroll beneath them.
+    isHead: mark.closest('.heads') !== null,
+    row: mark.closest('.messages > g, .notes > g'),
+    carriesOthers: mark.matches('.note, line, rect.tick'),
+  }));
+  const overlap = (a: DOMRect, b: DOMRect): boolean =>
+    a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1.5 < b.bottom && b.top + 1.5 < a.bottom;
+  const overlaps = marks.flatMap((a, k) =>
+    marks
+      .slice(k + 1)
+      .filter((b) => a.isHead === b.isHead && overlap(a.box, b.box))
+      .filter((b) => a.row !== b.row || !(a.carriesOthers || b.carriesOthers))
+      .map((b) => `${a.name} | ${b.name}`),
+  );
+  const rows = all('.messages > g, .notes > g').map((row) => ({
+    id: row.getAttribute('data-id')!,
+    text: row.querySelector(':scope > text')!.textContent,
+    y: Math.round(row.querySelector('.note, [class^=messageLine]')!.getBoundingClientRect().top - picture.top),
+    isInFlight: row.querySelector('.envelope') !== null,
+  }));
+  return {
+    overlaps,
+    clipped: marks
+      .filter(({ box }) => box.left < picture.left - 1 || box.right > picture.right + 1)
+      .map(({ name }) => name),
+    rows: rows.sort((a, b) => a.y - b.y),
+    laneXs: all('.actor-line').map((lane) => Math.round(lane.getBoundingClientRect().x - picture.left)),
+    /** Each run of Mermaid has its own id. */
+    renderId: scroller.querySelector('svg')!.id,
+    overflowPx: scroller.scrollHeight - scroller.clientHeight,
+    hidesCause: root.querySelector('.cause-above:not([hidden])') !== null,
+  };
+}

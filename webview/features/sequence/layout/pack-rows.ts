@@ -1,0 +1,93 @@
+/**
+ * Stacks the rows from the top. The body of each row lies below that of the previous one, so the order stays visible.
+ * A label can extend into the free space beside earlier rows.
+ */
+import { TAB } from '../mermaid-svg';
+import { centreY, padded, unionOf } from './metrics';
+import type { Box, Fonts, WrappedText } from './metrics';
+import type { Shape } from './row-shapes';
+
+/** The distance from the ring of the result to its rows. */
+export const RING_PAD_PX = { x: 5, y: 3 };
+export const FRAME_PAD_PX = 6;
+/** The horizontal resolution of the occupied space, which is also the min distance between two parts. */
+const CELL_PX = 3;
+/** Rows that do not touch each other are this much closer. */
+const STAGGER_PX = 2;
+/** Half the height of an arrowhead, with a margin. */
+const ARROW_CLEARANCE_PX = 5;
+
+export interface Packing {
+  readonly top: number;
+  readonly widthPx: number;
+  readonly gapPx: number;
+  readonly fonts: Fonts;
+  /** The y that each row has in the whole story. */
+  readonly fixedYs?: readonly (number | undefined)[];
+}
+
+export interface PackedRows {
+  readonly ys: readonly number[];
+  readonly bottom: number;
+}
+
+export function packRows(shapes: readonly Shape[], { fixedYs, fonts, gapPx, top, widthPx }: Packing): PackedRows {
+  /** The bottom of the lowest part in each column. */
+  const skyline = new Float64Array(Math.ceil(widthPx / CELL_PX) + 1).fill(top);
+  const cellsOf = ({ left, right }: Box): Float64Array =>
+    skyline.subarray(Math.max(0, Math.floor(left / CELL_PX) - 1), Math.ceil(right / CELL_PX));
+  const ring = ringOf(shapes);
+  const ys: number[] = [];
+  let [orderY, bottom] = [top, top];
+  for (const [k, shape] of shapes.entries()) {
+    const { body, isBeside = false } = shape;
+    const parts = [...shape.parts, ...ringParts(shape, ring), ...frameParts(shapes, k, widthPx, fonts)];
+    const fixedY = fixedYs?.[k];
+    // A fixed row gives up its gap to a provisional row above it, instead of moving.
+    const ownGapPx = fixedY === undefined ? gapPx : 0;
+    let y = isBeside ? ys[k - 1]! - centreY(body) : orderY + ownGapPx - STAGGER_PX - body.top;
+    for (const part of parts) for (const taken of cellsOf(part)) y = Math.max(y, taken + ownGapPx - part.top);
+    y = Math.max(Math.ceil(y), fixedY ?? y);
+    for (const part of parts) {
+      const cells = cellsOf(part);
+      for (let cell = 0; cell < cells.length; cell++) cells[cell] = Math.max(cells[cell]!, y + part.bottom);
+      bottom = Math.max(bottom, y + part.bottom);
+    }
+    orderY = y + (isBeside ? centreY(body) + ARROW_CLEARANCE_PX : body.bottom);
+    ys.push(y);
+  }
+  return { ys, bottom };
+}
+
+/** The ring of a single note lies on its border, and needs no space. */
+function ringOf(shapes: readonly Shape[]): Box | undefined {
+  const ringed = shapes.filter(({ row }) => row.isRinged);
+  if (ringed.length === 0 || (ringed.length === 1 && ringed[0]!.row.is === 'note')) return undefined;
+  return unionOf(ringed.map(({ box }) => box));
+}
+
+function ringParts({ box, row }: Shape, ring: Box | undefined): Box[] {
+  if (!row.isRinged) return row.hasFailed ? [padded(box, 1)] : [];
+  if (ring === undefined) return [padded(box, 1)];
+  return [padded({ ...box, left: ring.left, right: ring.right }, RING_PAD_PX.x, RING_PAD_PX.y)];
+}
+
+/** The first and the last row of a loop reserve the whole width for the edges of its frame. */
+function frameParts(shapes: readonly Shape[], k: number, widthPx: number, fonts: Fonts): Box[] {
+  const { parts, row } = shapes[k]!;
+  if (row.loop === undefined) return [];
+  const { frame, label } = row.loop;
+  const { top, bottom } = unionOf(parts);
+  const isOutside = (other: number): boolean => shapes[other]?.row.loop?.frame !== frame;
+  const edges: Box[] = [];
+  if (isOutside(k - 1))
+    edges.push({ left: 0, right: widthPx, top: top - frameTitle(label, widthPx, fonts).heightPx, bottom: top });
+  if (isOutside(k + 1)) edges.push({ left: 0, right: widthPx, top: bottom, bottom: bottom + FRAME_PAD_PX });
+  return edges;
+}
+
+/** The size includes the padding. */
+export function frameTitle(label: string, pictureWidthPx: number, { regular }: Fonts): WrappedText {
+  const { heightPx, lines, widthPx } = regular.wrap([`[${label}]`], pictureWidthPx - TAB.widthPx - 4 * FRAME_PAD_PX);
+  return { lines, widthPx: widthPx + 2 * FRAME_PAD_PX, heightPx: heightPx + TAB.textTopPx + FRAME_PAD_PX };
+}

@@ -1,0 +1,187 @@
+/** The geometry of each row between its lanes. y is 0 on the line of an arrow, and at the top of a note or its ticks. */
+import type { ArrowRow, NoteRow, Row } from '../../../../src/diagram/content/sequence/rows';
+import { TICK_PX } from '../../../../src/diagram/quorums/ticks';
+import { ARC } from '../mermaid-svg';
+import { LINE_PX, boxAt, centreX, centreY, padded, unionOf } from './metrics';
+import type { Box, Fonts, WrappedText } from './metrics';
+import type { Lanes } from './spread-lanes';
+import { DIAL_PX, REMARK_GAP_PX, SHORTFALL_PX, shortfallOf, textSpaceOf } from './text-space';
+
+const OVERLAP_LABEL = 'in both quorums';
+/** The distance from a lane to the bracket that joins two of its ticks. */
+export const BRACKET_PX = 18;
+const MAX_LINE_PX = { arrow: 480, note: 320 };
+const NOTE_PAD_Y_PX = 2;
+/** The distance from a label to its line. */
+const LABEL_LIFT_PX = 2;
+/** Half the size of what an arrow ends in. */
+const END_PX = { head: 4, cross: 6, envelope: 6 };
+/** A lost message stops this share of the last gap before its receiver, if its label allows it. */
+const LOSS_SHARE = 0.35;
+/** The distance from a lane to a note beside it, and the min distance from that note to the next lane. */
+const BESIDE_PX = { own: 8, next: 20 };
+/** A note that is off centre still extends this far to both sides of its lane. */
+const MIN_COVER_PX = 14;
+
+export interface Shape {
+  readonly row: Row;
+  readonly text: Label;
+  /** The box of a note, or an arrow with its label. */
+  readonly box: Box;
+  /** The part that shows when the row happens: an arrow without its label, or a note with its ticks. */
+  readonly body: Box;
+  /** The boxes that no other row may touch. */
+  readonly parts: readonly Box[];
+  readonly remark?: Label | undefined;
+  /** The end of an arrow, or the centre of a note's lane in its row of ticks. */
+  readonly point: { readonly x: number; readonly y: number };
+  /** True for a note beside the arrowhead of the previous row. */
+  readonly isBeside?: boolean;
+}
+
+interface Label extends Box {
+  readonly lines: readonly string[];
+}
+
+export function shapeOf(row: Row, lanes: Lanes, fonts: Fonts): Shape {
+  const { font, from, leftPx, padPx, rightPx, to } = textSpaceOf(row, lanes.count, fonts);
+  const [left, right] = [lanes.xOf(from) + leftPx, lanes.xOf(to) - rightPx];
+  const isAcross = row.is === 'arrow' || row.look === 'across';
+  const text = fonts[font].wrap(
+    row.paragraphs,
+    Math.min(right - left - padPx, MAX_LINE_PX[isAcross ? 'arrow' : 'note']),
+  );
+  if (row.is === 'arrow' && row.from !== row.to) return arrowShape(row, text, lanes, fonts);
+  const widthPx = Math.max(text.widthPx + padPx, 2 * MIN_COVER_PX);
+  const x = clamp(lanes.xOf(row.is === 'arrow' ? row.from : row.position), left + widthPx / 2, right - widthPx / 2);
+  if (row.is === 'arrow') return arcShape(row, labelAt(text, x, -END_PX.head - text.heightPx), lanes, fonts);
+  if (row.look !== 'across') return noteShape(row, text, x, widthPx, lanes, fonts);
+  const [first, last] = [lanes.xOf(0), lanes.xOf(lanes.count - 1)];
+  const fullPx = Math.max(widthPx, last - first + 2 * MIN_COVER_PX);
+  return noteShape(row, text, clamp((first + last) / 2, fullPx / 2, lanes.widthPx - fullPx / 2), fullPx, lanes, fonts);
+}
+
+/** Returns the shape of a note beside the previous arrowhead, if it belongs there and fits there. */
+export function besideShapeOf(shape: Shape, arrow: Row | undefined, lanes: Lanes): Shape | undefined {
+  const { row, box, text } = shape;
+  if (row.is !== 'note' || !row.isEffect || row.isRinged || arrow?.is !== 'arrow') return undefined;
+  const isPlainArrival = arrow.from !== arrow.to && arrow.remark === undefined && !arrow.isRinged;
+  if (!isPlainArrival || arrow.loop?.frame !== row.loop?.frame) return undefined;
+  const direction = Math.sign(arrow.to - arrow.from);
+  const bound = row.bounds[direction < 0 ? 0 : 1];
+  const isEdge = bound < 0 || bound >= lanes.count;
+  const [x, widthPx] = [lanes.xOf(row.position), box.right - box.left];
+  if (BESIDE_PX.own + widthPx + (isEdge ? END_PX.head : BESIDE_PX.next) > Math.abs(lanes.xOf(bound) - x))
+    return undefined;
+  const shiftPx = x + direction * (BESIDE_PX.own + widthPx / 2) - centreX(box);
+  const shifted = <B extends Box>(each: B): B => ({ ...each, left: each.left + shiftPx, right: each.right + shiftPx });
+  const plate = shifted(box);
+  return { ...shape, text: shifted(text), box: plate, body: plate, parts: [plate], isBeside: true };
+}
+
+function arrowShape(row: ArrowRow, wrapped: WrappedText, lanes: Lanes, fonts: Fonts): Shape {
+  const direction = Math.sign(row.to - row.from);
+  const [startX, targetX] = [lanes.xOf(row.from), lanes.xOf(row.wall ?? row.to)];
+  const x = targetX - direction * endGapPx(row, wrapped, lanes, fonts);
+  const labelX = labelCentre(row, wrapped.widthPx, row.end === 'cross' ? x : targetX, lanes);
+  const text = labelAt(wrapped, labelX, -LABEL_LIFT_PX - wrapped.heightPx);
+  const line = { left: Math.min(startX, x), right: Math.max(startX, x), top: -1, bottom: 1 };
+  const halfPx = END_PX[row.end];
+  const end = boxAt(row.end === 'head' ? x - direction * halfPx : x, -halfPx, 2 * halfPx, 2 * halfPx);
+  const remark = remarkAt(row, row.wall === undefined ? x : targetX, 0, direction, fonts);
+  const parts = remark === undefined ? [text, line, end] : [text, line, end, remark];
+  return {
+    row,
+    text,
+    remark,
+    parts,
+    box: unionOf([text, line, end]),
+    body: padded(line, 0, END_PX.head - 1),
+    point: { x, y: 0 },
+  };
+}
+
+function endGapPx(row: ArrowRow, { widthPx }: WrappedText, lanes: Lanes, fonts: Fonts): number {
+  const minPx = shortfallOf(row, fonts);
+  if (row.wall !== undefined || row.end === 'head') return minPx;
+  if (row.end === 'envelope') return SHORTFALL_PX;
+  const distanceTo = (lane: number): number => Math.abs(lanes.xOf(row.to) - lanes.xOf(lane));
+  const sparePx = distanceTo(row.from) - widthPx - 2 * REMARK_GAP_PX;
+  return Math.max(minPx, Math.min(sparePx, LOSS_SHARE * distanceTo(row.to - Math.sign(row.to - row.from))));
+}
+
+/** A label lies between two lifelines if it fits there, as close to its sender as possible. */
+function labelCentre({ from, to, wall = to }: ArrowRow, widthPx: number, endX: number, lanes: Lanes): number {
+  const direction = Math.sign(to - from);
+  for (let lane = from; (wall - lane) * direction > 0; lane += direction) {
+    const [a, b] = [lanes.xOf(lane), Math.abs(wall - lane) <= 1 ? endX : lanes.xOf(lane + direction)];
+    if (widthPx + 2 * REMARK_GAP_PX <= Math.abs(a - b)) return (a + b) / 2;
+  }
+  return (lanes.xOf(from) + endX) / 2;
+}
+
+function arcShape(row: ArrowRow, text: Label, lanes: Lanes, fonts: Fonts): Shape {
+  const x = lanes.xOf(row.from);
+  const body = { left: x, right: x + ARC.widthPx, top: -END_PX.head, bottom: ARC.heightPx + END_PX.cross };
+  const remark = remarkAt(row, x, ARC.heightPx, -1, fonts);
+  const parts = remark === undefined ? [text, body] : [text, body, remark];
+  return {
+    row,
+    text,
+    remark,
+    parts,
+    body,
+    box: unionOf([text, body]),
+    point: { x: x + REMARK_GAP_PX, y: ARC.heightPx },
+  };
+}
+
+function remarkAt({ remark }: ArrowRow, x: number, y: number, direction: number, fonts: Fonts): Label | undefined {
+  if (remark === undefined) return undefined;
+  const text = fonts.regular.wrap([remark], Infinity);
+  return labelAt(text, x + direction * (REMARK_GAP_PX + text.widthPx / 2), y - LINE_PX / 2);
+}
+
+/** If the node that counts is a voter itself, its note hangs below its tick. */
+function noteShape(row: NoteRow, wrapped: WrappedText, x: number, widthPx: number, lanes: Lanes, fonts: Fonts): Shape {
+  const ticks = row.votes?.ticks ?? [];
+  const hasOwnTick = ticks.some(({ lane }) => lane === row.position);
+  const box = boxAt(x, hasOwnTick ? 2 * TICK_PX + NOTE_PAD_Y_PX : 0, widthPx, wrapped.heightPx + 2 * NOTE_PAD_Y_PX);
+  const text = labelAt(wrapped, row.look === 'clock' ? x + DIAL_PX / 2 : x, box.top + NOTE_PAD_Y_PX);
+  const point = { x: lanes.xOf(row.position), y: hasOwnTick ? TICK_PX : centreY(box) };
+  if (ticks.length === 0) return { row, text, box, body: box, parts: [box], point };
+  const tickBoxes = ticks.map(({ lane, share }) => tickBox(lanes.xOf(lane), point.y, share, fonts));
+  const band = unionOf([boxAt(point.x, point.y, 0, 0), ...tickBoxes]);
+  const remark = overlapLabel(row, band.top, box, lanes, fonts);
+  const parts = remark === undefined ? [box, band] : [box, band, remark];
+  return { row, text, box, body: unionOf([box, band]), parts, point, remark };
+}
+
+export function tickBox(x: number, y: number, share: string | undefined, { regular }: Fonts): Box {
+  return boxAt(x, y - TICK_PX, share === undefined ? 2 * TICK_PX : regular.widthPx(share) + TICK_PX, 2 * TICK_PX);
+}
+
+/** Returns the side of a lane that has the bracket of an overlap. The votes arrive on the other side. */
+export function bracketSide({ position }: NoteRow, lane: number): number {
+  return lane < position ? -1 : 1;
+}
+
+function overlapLabel(row: NoteRow, bandTop: number, note: Box, lanes: Lanes, fonts: Fonts): Label | undefined {
+  const distanceOf = (lane: number): number => Math.abs(lane - row.position);
+  const lane = row.votes?.overlap?.lanes.reduce((a, b) => (distanceOf(b) > distanceOf(a) ? b : a));
+  if (lane === undefined) return undefined;
+  const side = bracketSide(row, lane);
+  const offsetPx = BRACKET_PX + END_PX.cross;
+  const text = fonts.bold.wrap([OVERLAP_LABEL], Math.abs(lanes.xOf(lane + side) - lanes.xOf(lane)) - offsetPx);
+  const halfPx = text.widthPx / 2;
+  const x = clamp(lanes.xOf(lane) + side * (offsetPx + halfPx), halfPx, lanes.widthPx - halfPx);
+  return labelAt(text, x, Math.min(bandTop - TICK_PX, note.top) - text.heightPx);
+}
+
+function labelAt({ heightPx, lines, widthPx }: WrappedText, x: number, top: number): Label {
+  return { ...boxAt(x, top, widthPx, heightPx), lines };
+}
+
+function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(max, value));
+}

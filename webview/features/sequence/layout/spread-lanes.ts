@@ -1,0 +1,113 @@
+/** Spreads the lanes over the width of the view. Each gap first gets what its texts need, and the rest evens them out. */
+import { ICON_PX } from '../../../../src/diagram/content/icons';
+import type { Row, RunRows } from '../../../../src/diagram/content/sequence/rows';
+import { SEQUENCE_LAYOUT } from '../../../../src/diagram/sequence-layout';
+import { ARC } from '../mermaid-svg';
+import type { Fonts } from './metrics';
+import { REMARK_GAP_PX, textSpaceOf } from './text-space';
+
+export const ICON_GAP_PX = 4;
+/** The line lengths that are tried, for each gap that a text spans. */
+const LENGTHS_PX = [240, 190, 160, 135, 115, 100, 88, 76];
+/** A note spans two gaps, but a box of that width would hide its lane. */
+const NOTE_GAPS = 1.5;
+const MAX_GAP_PX = 310;
+const HEAD_GAP_PX = 10;
+/** The width of a margin, relative to that of a gap between two lanes. */
+const MARGIN_WEIGHT = 0.4;
+
+export interface Lanes {
+  readonly count: number;
+  readonly widthPx: number;
+  /** Returns the x of a lane, a wall or an edge of the picture. */
+  xOf(position: number): number;
+}
+
+/** The min distance between two positions. */
+interface Need {
+  readonly from: number;
+  readonly to: number;
+  readonly px: number;
+}
+
+/** The result is wider than the view if even the shortest lines do not fit. */
+export function spreadLanes(heads: RunRows['heads'], rows: readonly Row[], viewPx: number, fonts: Fonts): Lanes {
+  const count = heads.length;
+  const fixedNeeds = [...headNeeds(heads, fonts), ...rows.flatMap((row) => signNeeds(row, fonts))];
+  const lengths = sum(gapsFor(fixedNeeds, count)) > viewPx ? LENGTHS_PX.slice(-2, -1) : LENGTHS_PX;
+  let gaps: number[] = [];
+  for (const lengthPx of lengths) {
+    gaps = gapsFor([...fixedNeeds, ...rows.map((row) => textNeed(row, count, lengthPx, fonts))], count);
+    if (sum(gaps) <= viewPx) break;
+  }
+  const xs = [0];
+  for (const gap of evenedOut(gaps, viewPx)) xs.push(xs.at(-1)! + gap);
+  const xOf = (position: number): number =>
+    Math.round((xs[Math.floor(position) + 1]! + xs[Math.ceil(position) + 1]!) / 2);
+  return { count, widthPx: xOf(count), xOf };
+}
+
+export function headWidthPx([name, ...subtitles]: readonly string[], { bold, regular }: Fonts): number {
+  const namePx = ICON_PX + ICON_GAP_PX + bold.widthPx(name!);
+  return Math.max(SEQUENCE_LAYOUT.width, namePx, ...subtitles.map((text) => regular.widthPx(text)));
+}
+
+function headNeeds(heads: RunRows['heads'], fonts: Fonts): Need[] {
+  const halves = heads.map((head) => (headWidthPx(head, fonts) + HEAD_GAP_PX) / 2);
+  return [...halves, 0].map((half, lane) => ({ from: lane - 1, to: lane, px: half + (halves[lane - 1] ?? 0) }));
+}
+
+function signNeeds(row: Row, { regular }: Fonts): Need[] {
+  if (row.is === 'note') return [];
+  const { end, from, remark, to } = row;
+  const needs = from === to ? [{ from, to: to + 1, px: ARC.widthPx + REMARK_GAP_PX }] : [];
+  if (remark === undefined || end !== 'head') return needs;
+  const left = from < to ? to : to - 1;
+  return [...needs, { from: left, to: left + 1, px: regular.widthPx(remark) + 2 * REMARK_GAP_PX }];
+}
+
+function textNeed(row: Row, laneCount: number, lengthPx: number, fonts: Fonts): Need {
+  const { font, from, leftPx, padPx, rightPx, to } = textSpaceOf(row, laneCount, fonts);
+  const innerGaps = Math.max(1, Math.min(to, laneCount - 1) - Math.max(from, 0));
+  const gapCount = row.is === 'note' ? Math.min(NOTE_GAPS, innerGaps) : innerGaps;
+  const { widthPx } = fonts[font].wrap(row.paragraphs, gapCount * lengthPx);
+  // One more pixel covers the rounding of the lanes.
+  return { from, to, px: widthPx + leftPx + padPx + rightPx + 1 };
+}
+
+/** Returns the width left of each lane, and right of the last one. A short span goes first, because it helps longer ones. */
+function gapsFor(needs: readonly Need[], laneCount: number): number[] {
+  const gaps = Array.from({ length: laneCount + 1 }, () => 0);
+  for (const { from, to, px } of needs.toSorted((a, b) => a.to - a.from - (b.to - b.from))) {
+    const spanned: { readonly gap: number; readonly share: number }[] = [];
+    for (let gap = Math.floor(from) + 1; gap <= Math.ceil(to); gap++)
+      spanned.push({ gap, share: Math.min(to, gap) - Math.max(from, gap - 1) });
+    const missingPx = px - sum(spanned.map(({ gap, share }) => share * gaps[gap]!));
+    if (missingPx <= 0) continue;
+    const weight = sum(spanned.map(({ gap, share }) => share * weightOf(gap, gaps)));
+    for (const { gap } of spanned) gaps[gap]! += (missingPx * weightOf(gap, gaps)) / weight;
+  }
+  return gaps;
+}
+
+/** Widens the narrowest gaps. The margins get what exceeds the max gap. */
+function evenedOut(gaps: readonly number[], viewPx: number): number[] {
+  const raisedTo = (px: number): number[] => gaps.map((own, gap) => Math.max(own, px * weightOf(gap, gaps)));
+  let levelPx = MAX_GAP_PX;
+  while (levelPx > 0 && sum(raisedTo(levelPx)) > viewPx) levelPx--;
+  const raised = raisedTo(levelPx);
+  const marginPx = Math.max(0, viewPx - sum(raised)) / 2;
+  return raised.map((px, gap) => (isMargin(gap, gaps) ? px + marginPx : px));
+}
+
+function isMargin(gap: number, gaps: readonly number[]): boolean {
+  return gap === 0 || gap === gaps.length - 1;
+}
+
+function weightOf(gap: number, gaps: readonly number[]): number {
+  return isMargin(gap, gaps) ? MARGIN_WEIGHT : 1;
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

@@ -1,0 +1,60 @@
+/** The horizontal space in which the text of a row lies. The lanes are spread for it, and the text is wrapped to it. */
+import type { ArrowRow, NoteRow, Row } from '../../../../src/diagram/content/sequence/rows';
+import type { Fonts } from './metrics';
+
+export const NOTE_PAD_PX = 6;
+export const DIAL_PX = 15;
+/** The min distance from a cross or an envelope to the lane of the receiver. */
+export const SHORTFALL_PX = 22;
+export const WALL_GAP_PX = 8;
+/** The distance from the end of an arrow to its remark. */
+export const REMARK_GAP_PX = 10;
+const LABEL_MARGIN_PX = 8;
+/** The min distance from a note to what bounds it. */
+const CLEARANCE_PX = { edge: 4, lane: 9, tick: 15, share: 28 };
+
+export interface TextSpace {
+  /** Lanes, walls or the edges of the picture. */
+  readonly from: number;
+  readonly to: number;
+  readonly leftPx: number;
+  readonly rightPx: number;
+  /** The width that a note adds to its text. */
+  readonly padPx: number;
+  readonly font: keyof Fonts;
+}
+
+export function textSpaceOf(row: Row, laneCount: number, fonts: Fonts): TextSpace {
+  return row.is === 'arrow' ? labelSpace(row, fonts) : noteSpace(row, laneCount);
+}
+
+/** Returns the min distance from the end of an arrow to its wall or its receiver. */
+export function shortfallOf({ end, remark, wall }: ArrowRow, fonts: Fonts): number {
+  if (wall !== undefined) return WALL_GAP_PX;
+  if (end !== 'cross') return 0;
+  return SHORTFALL_PX + (remark === undefined ? 0 : fonts.regular.widthPx(remark));
+}
+
+function labelSpace(row: ArrowRow, fonts: Fonts): TextSpace {
+  const { from, to, wall = to } = row;
+  const space = { leftPx: LABEL_MARGIN_PX, rightPx: LABEL_MARGIN_PX, padPx: 0, font: 'regular' } as const;
+  if (from === to) return { ...space, from: from - 1, to: to + 1 };
+  const endPx = LABEL_MARGIN_PX + shortfallOf(row, fonts);
+  return from < to ? { ...space, from, to: wall, rightPx: endPx } : { ...space, from: wall, to: from, leftPx: endPx };
+}
+
+function noteSpace({ bounds: [from, to], look, votes }: NoteRow, laneCount: number): TextSpace {
+  const clearanceAt = (bound: number): number => {
+    const tick = votes?.ticks.find(({ lane }) => lane === bound);
+    if (tick !== undefined) return tick.share === undefined ? CLEARANCE_PX.tick : CLEARANCE_PX.share;
+    return bound < 0 || bound >= laneCount ? CLEARANCE_PX.edge : CLEARANCE_PX.lane;
+  };
+  return {
+    from,
+    to,
+    leftPx: clearanceAt(from),
+    rightPx: clearanceAt(to),
+    padPx: 2 * NOTE_PAD_PX + (look === 'clock' ? DIAL_PX : 0),
+    font: look === 'plain' || look === 'across' ? 'regular' : 'bold',
+  };
+}
