@@ -26,6 +26,7 @@ import { earlyOutcomes, withQuestionsFirst } from './question-order';
 import type { FilePages } from './question-order';
 import { startAnchorOf } from './markdown/start-anchor';
 import { signedNotesOf, unpinnedNote } from './workspace/unpinned-notes';
+import { withExecutions } from './run/executions';
 
 /** A key of `CHAPTERS`, or the addresses of runs, Markdown files and folders. */
 export type DeckInput =
@@ -97,7 +98,9 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
   if (isDocument || added.diagrams.length > 0)
     warnings.push(...(await variantsWithoutOriginal([...list.sources.values()], environment)));
   const { recordings } = list;
-  const pages = withDistinctTitles(withQuestionsFirst(built, list), paths);
+  const pages = withDistinctTitles(withQuestionsFirst(built, list), paths).flatMap((page) =>
+    withExecutions(page, list.furtherExecutions.get(page.id)),
+  );
   warnings.push(...earlyOutcomes(pages, list));
   const title =
     chapterTitle ??

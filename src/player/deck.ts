@@ -65,6 +65,8 @@ export interface Page {
   readonly isNested?: boolean | undefined;
   /** For a variant with readers' notes: “Variant of reply-lost”, or why it has no original. */
   readonly origin?: string | undefined;
+  /** Set if the run is an execution of a sequence diagram with alternatives. `line` stands below the title. */
+  readonly execution?: { readonly number: number; readonly conditions: string; readonly line: string } | undefined;
   /** The relative path of the run, if another run has the same title. */
   readonly path?: string;
   /** The author of each reader's note on the page. */
@@ -98,6 +100,14 @@ export interface Remedy {
   readonly condition?: string | undefined;
 }
 
+/** The messages and notes of a Mermaid or PlantUML diagram. */
+export interface AuthoredSteps {
+  /** `event` is the send or the note, and `last` the last event of its step. */
+  readonly steps: readonly { readonly event: number; readonly last: number; readonly caption: string }[];
+  /** The labels of the arrows and the blocks, with their events. */
+  readonly labels: readonly (readonly [number, string])[];
+}
+
 export interface Run {
   /** The trace in the native format. */
   readonly jsonl: string;
@@ -106,6 +116,7 @@ export interface Run {
   /** The visible events. There is at least one. */
   readonly events: readonly number[];
   readonly folds: readonly (SvgFold & { readonly caption: string })[];
+  readonly authored?: AuthoredSteps | undefined;
   /** The sentence, under the field names of the exported file. */
   readonly decisive?: (Omit<Sentence, 'text' | 'kind'> & SentenceFlags & { readonly verdict: string }) | undefined;
   readonly recoveries?: readonly Recovery[];

@@ -11,6 +11,8 @@ import { paragraphHtml } from './html/html';
 import { remedyOf } from './run/remedy';
 import { predictionQuestions, runPage } from './run/run-page';
 import type { RunPageOptions } from './run/run-page';
+import { executionsToShow, firstExecution, pageExecutionOf } from './run/executions';
+import { diagramOriginOf } from '../trace/authored-diagram';
 
 /** A prediction of a Markdown file. */
 interface AskedPrediction {
@@ -34,6 +36,8 @@ export interface PageList {
   readonly recordings: readonly string[];
   /** The address of each page's run, by the page's id. */
   readonly sources: ReadonlyMap<string, string>;
+  /** The pages of a sequence diagram's further executions, by the id of the page that they follow. */
+  readonly furtherExecutions: ReadonlyMap<string, readonly Page[]>;
   /** Makes the page's id unique. */
   add(page: Page): void;
   /** `progress` replaces the file's name in the progress message. */
@@ -55,6 +59,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
   const [pages, errors, recordings]: [Page[], string[], string[]] = [[], [], []];
   const warnings: string[] = [];
   const sources = new Map<string, string>();
+  const furtherExecutions = new Map<string, readonly Page[]>();
   const uniqueId = anchorMaker(2);
   uniqueId('contents');
   const add = (page: Page): void => void pages.push({ ...page, id: uniqueId(page.id || 'page') });
@@ -67,12 +72,15 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     predictions: [],
     recordings,
     sources,
+    furtherExecutions,
     add,
-    load(address, progress = environment.nameOf(address)) {
+    async load(address, progress = environment.nameOf(address)) {
       environment.onProgress?.(progress);
-      return environment.loadRun(address);
+      return firstExecution(await environment.loadRun(address));
     },
-    async addRun(loaded, address, options = {}, heading) {
+    async addRun(run, address, options = {}, heading) {
+      // A link to one event shows only the execution that has it.
+      const [loaded, ...further] = executionsToShow(run, options.start === undefined && options.part === undefined);
       const { trace, draft } = loaded;
       const name = address === undefined ? trace.header.title : pageNameOf(address, environment);
       // A what-if has another title, and the question of its original does not apply.
@@ -88,6 +96,8 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       const page: Page = {
         ...built,
         id: options.id ?? built.id,
+        title: diagramOriginOf(trace)?.diagram.title || built.title,
+        execution: pageExecutionOf(trace),
         remedy: remedies && (await remedyOf(draft!, remedies, bundled, environment)),
       };
       if (heading === undefined) add({ ...page, puzzle: puzzleArticle(bundled?.id) });
@@ -102,6 +112,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       }
       if (address !== undefined) sources.set(pages.at(-1)!.id, address);
       if (draft === undefined && address !== undefined) recordings.push(pages.at(-1)!.id);
+      await addExecutions(pages.at(-1)!.id, further, address);
     },
     async failuresOf(build, onFailure) {
       const [pageCount, errorCount, warningCount] = [pages.length, errors.length, warnings.length];
@@ -127,6 +138,22 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       }
     },
   };
+
+  async function addExecutions(
+    firstId: string,
+    runs: readonly LoadedRun[],
+    address: string | undefined,
+  ): Promise<void> {
+    const built: Page[] = [];
+    for (const run of runs) {
+      const execution = pageExecutionOf(run.trace)!;
+      const id = uniqueId(`${firstId}-execution-${execution.number}`);
+      const page = await environment.complete(runPage(run, { name: id, hasWhatIfs }));
+      built.push({ ...page, id, execution, isNested: true });
+      if (address !== undefined) sources.set(id, address);
+    }
+    furtherExecutions.set(firstId, built);
+  }
 }
 
 function placeholderText(error: PageError): string {

@@ -257,7 +257,7 @@ describe('Markdown', () => {
     );
     expect(warnings).toEqual(['The image https://example.com/x.png of a.md is omitted: it is not a local file.']);
     expect(deck.pages[1]!.run!.notes).toEqual([]);
-    expect(openRun(deck.pages[2]!.run!, PHONE_PX).captionOf(0)).toBe('alice sends Ping to bob.');
+    expect(openRun(deck.pages[2]!.run!, PHONE_PX).captionOf(0)).toBe('alice sends “Ping” to bob.');
   });
 
   test('names the page and the cause of each failure, and keeps the other pages', async () => {

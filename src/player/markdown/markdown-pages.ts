@@ -4,7 +4,6 @@ import { formatById } from '../../formats/formats';
 import { MODELS } from '../../models/registry';
 import { slugOf } from '../../notes/markdown/anchors';
 import { parseBlock, resolveBlockRange } from '../../notes/user/block';
-import { locate, parseRunLocation } from '../../notes/user/location';
 import { pinNotes } from '../../notes/user/pins';
 import type { Block } from '../../rpc/messages';
 import { openDraft } from '../../scenario/edit/draft';
@@ -31,6 +30,8 @@ import { runWithinBudget } from '../run/what-if';
 import { questionProblems } from './written-questions';
 import type { WrittenPrediction } from './written-questions';
 import { linkedRun } from '../workspace/moved-link';
+import { firstExecution } from '../run/executions';
+import { linkedEvent } from './linked-event';
 
 const NO_STEP = 'The prediction is not asked, because its event is outside the diagram.';
 
@@ -257,13 +258,7 @@ async function load({ list, file, outside }: Document, reference: RunReference):
       return loadLinked(reference.scenario, reference.address);
     case 'link': {
       const linked = await loadLinked(reference.path);
-      if (reference.fragment === '') return linked;
-      const parsed = parseRunLocation(reference.fragment);
-      if (parsed.ok && (parsed.execution ?? 1) > 1)
-        throw new PageError(`${reference.path}: only the first execution of a file can be exported`);
-      const location = parsed.ok ? locate(parsed.place, linked.loaded.trace) : parsed;
-      if (!location.ok) throw new PageError(`${reference.path}#${reference.fragment}: ${location.message}`);
-      return { ...linked, start: location.event };
+      return reference.fragment === '' ? linked : { ...linked, ...linkedEvent(linked.loaded, reference) };
     }
     case 'block': {
       const { block, problems } = parseBlock(reference.text);
@@ -287,13 +282,13 @@ function runInline(text: string): LoadedRun {
 }
 
 function readMermaid(text: string): LoadedRun {
-  const reader = formatById('mermaid')!.read!({ fileName: 'Sequence diagram' });
+  const reader = formatById('mermaid')!.read!({ fileName: 'Sequence diagram', isWhole: true });
   reader.feed(text);
   reader.finish();
   while (!reader.step());
   const error = firstError(reader.problems);
   if (error !== undefined) throw new PageError(`a Mermaid diagram has an error: ${error}`);
-  return { trace: reader.trace, notes: [], missing: reader.holes };
+  return firstExecution({ trace: reader.trace, notes: [], missing: reader.holes });
 }
 
 function firstError(problems: readonly Problem[]): string | undefined {

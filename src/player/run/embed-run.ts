@@ -6,6 +6,8 @@ import { sentenceOf, effectOrderOf, panelsOf, recoveriesOf } from '../../trace/l
 import type { Trace } from '../../trace/trace';
 import type { Steps } from '../../why/steps';
 import type { Run } from '../deck';
+import { authoredLinesOf } from '../../trace/authored';
+import { authoredStepsOf } from './authored-steps';
 
 /** The limits of one embedded trace. A phone parses it when its page opens. */
 export const MAX_RUN_EVENTS = 100_000;
@@ -53,8 +55,8 @@ export function embedRun(
     );
   const numbers = Array.from({ length: steps.count }, (_, k) => k + 1);
   const story = numbers.flatMap(steps.eventsOf).filter((event) => event >= from && event <= to);
-  // A range that the story omits completely shows all its events.
-  const isStory = !everything && story.length > 0;
+  // A range that the story omits completely shows all its events, and so does an author's diagram.
+  const isStory = !everything && story.length > 0 && authoredLinesOf(trace) === undefined;
   const all = isStory ? story.sort((a, b) => a - b) : Array.from({ length: to - from + 1 }, (_, k) => from + k);
   const events = all.slice(0, MAX_SVG_EVENTS);
   const folds = (isStory ? numbers : []).flatMap((step) => {
@@ -68,6 +70,7 @@ export function embedRun(
       events,
       folds,
       everything: !isStory,
+      authored: authoredStepsOf(trace, events),
       decisive: embeddedSentence(trace),
       recoveries: recoveriesOf(trace),
       panels: panelsOf(trace),

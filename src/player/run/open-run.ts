@@ -13,6 +13,8 @@ import type { Lesson } from '../../trace/lesson';
 import { kindOfFlags } from '../../trace/sentence';
 import type { Trace } from '../../trace/trace';
 import type { Question, Run } from '../deck';
+import { authoredLabels } from '../../trace/authored';
+import { withAuthoredSteps } from './authored-steps';
 
 /** Steps are zero-based. */
 export interface OpenRun extends SteppedPicture {
@@ -46,7 +48,10 @@ const traces = new WeakMap<Run, Trace>();
 export function openRun(run: Run, widthPx: number, layout: StepsLayout = {}): OpenRun {
   const trace = traces.get(run) ?? traceOf(run);
   traces.set(run, trace);
-  const picture = layOutSteps(trace, { ...partOf(run), ...layout }, widthPx);
+  const { authored } = run;
+  if (authored !== undefined) authoredLabels.set(trace, new Map(authored.labels));
+  const rows = layOutSteps(trace, { ...partOf(run), ...layout }, widthPx);
+  const picture = authored === undefined ? rows : withAuthoredSteps(rows, authored);
   const { scene, steps, stepOf, omittedLanes } = picture;
   const source = captionSourceOf(
     trace,
@@ -59,6 +64,7 @@ export function openRun(run: Run, widthPx: number, layout: StepsLayout = {}): Op
   const hasSentence =
     sentence !== undefined && sentence.event >= run.events[0]! && sentence.event <= steps.at(-1)!.last;
   const captionOf = (step: number): string => {
+    if (authored !== undefined) return authored.steps[step]!.caption;
     const { events } = steps[step]!;
     return run.folds.find(({ event }) => event === events[0])?.caption ?? stepCaption(source, events);
   };

@@ -1,0 +1,42 @@
+/** Gives a Mermaid or PlantUML diagram the steps and captions that it has in the editor: one per message or note. */
+import { firstWhere } from '../../base/binary-search';
+import type { SteppedPicture } from '../../formats/svg/steps';
+import { authoredLinesOf, branchesOf, lineIndexOf } from '../../trace/authored';
+import { authoredCaption } from '../../trace/labels/authored-caption';
+import type { Trace } from '../../trace/trace';
+import type { AuthoredSteps } from '../deck';
+
+/** `events` are the visible events, in order. Returns undefined for another format. */
+export function authoredStepsOf(trace: Trace, events: readonly number[]): AuthoredSteps | undefined {
+  const lines = authoredLinesOf(trace)?.filter(({ event }) => event >= events[0]! && event <= events.at(-1)!) ?? [];
+  if (lines.length === 0) return undefined;
+  const lastEvents = new Map(events.map((event) => [lineIndexOf(lines, event), event]));
+  const steps = lines.map((line, index) => ({
+    event: line.event,
+    last: lastEvents.get(index)!,
+    caption: authoredCaption(trace, trace.header.nodes, line),
+  }));
+  const labels = new Map<number, string>();
+  for (const line of lines) {
+    if (line.arrow !== undefined) labels.set(line.event, line.paragraphs.join(' '));
+    for (const { start, keyword, condition } of branchesOf(line))
+      labels.set(start, condition === '' ? keyword : `${keyword} [${condition}]`);
+  }
+  return { steps, labels: [...labels] };
+}
+
+/** Joins the rows of each line into one step. A trace without times has one row for each event. */
+export function withAuthoredSteps(picture: SteppedPicture, { steps }: AuthoredSteps): SteppedPicture {
+  const rowOf = (event: number): SteppedPicture['steps'][number] => picture.steps[picture.stepOf(event)]!;
+  const { partner } = picture.scene.columns;
+  return {
+    ...picture,
+    steps: steps.map(({ event, last }) => {
+      const row = rowOf(event);
+      const receiverXs = partner[event]! < 0 ? [] : rowOf(partner[event]!).xs;
+      return { ...row, xs: [...row.xs, ...receiverXs], last, futureY: rowOf(last).futureY };
+    }),
+    stepOf: (event) => firstWhere(0, steps.length - 1, (step) => steps[step]!.last >= event),
+    draw: (step, ...rest) => picture.draw(picture.stepOf(steps[step]!.last), ...rest),
+  };
+}

@@ -1,0 +1,95 @@
+/** A space-time diagram cannot show alternatives, so each execution of a sequence diagram gets its own page. */
+import { grouped } from '../../base/count';
+import { parseLocationHeading } from '../../notes/user/location-heading';
+import type { PinnedNote } from '../../rpc/messages';
+import { diagramOriginOf, sameEventIn } from '../../trace/authored-diagram';
+import type { AuthoredExecution } from '../../trace/authored-diagram';
+import { find } from '../../trace/match';
+import { shownEventCaption } from '../../trace/story/shown-caption';
+import type { Trace } from '../../trace/trace';
+import type { Page } from '../deck';
+import type { LoadedRun } from '../environment';
+
+/** The limits of one diagram's pages. */
+const MAX_PAGES = 20;
+const MAX_EVENTS = 10_000;
+/** The max number of names in the sentence about omitted executions or diagrams. */
+const MAX_NAMED = 30;
+const GUESS = 'This combination of branches is a guess';
+
+/** Returns the first execution of a run's diagram that has events. Returns a run of another format unchanged. */
+export function firstExecution(loaded: LoadedRun): LoadedRun {
+  const { executions = [] } = diagramOriginOf(loaded.trace)?.diagram ?? {};
+  const first = executions.length > 1 ? executions.find(({ trace }) => trace().length > 0) : undefined;
+  return first === undefined ? loaded : inExecution(loaded, first);
+}
+
+/** Returns another execution of the same file, with the readers' notes on its events. */
+export function inExecution(loaded: LoadedRun, execution: AuthoredExecution): LoadedRun {
+  const { executionNotes } = diagramOriginOf(loaded.trace)!;
+  const trace = execution.trace();
+  const missing = (loaded.missing ?? []).filter((note) => !executionNotes.includes(note));
+  return {
+    trace,
+    notes: loaded.notes.map((note) => movedNote(note, loaded.trace, trace)),
+    missing: execution.exitNote === undefined ? missing : [...missing, execution.exitNote],
+  };
+}
+
+/** Returns `loaded` and the further executions of its diagram that get a page. The first names all others. */
+export function executionsToShow(loaded: LoadedRun, showsAll: boolean): [LoadedRun, ...LoadedRun[]] {
+  const origin = diagramOriginOf(loaded.trace);
+  if (origin === undefined) return [loaded];
+  const further: LoadedRun[] = [];
+  const omitted: string[] = [];
+  let eventCount = loaded.trace.length;
+  for (const execution of origin.diagram.executions.filter((each) => each !== origin.execution)) {
+    const hasRoom = showsAll && further.length + 1 < MAX_PAGES && eventCount < MAX_EVENTS;
+    if (hasRoom && execution.trace().length > 0) {
+      further.push(inExecution({ ...loaded, missing: [] }, execution));
+      eventCount += execution.trace().length;
+    } else omitted.push(`execution ${execution.number} (${execution.name}${hasRoom ? ', without messages' : ''})`);
+  }
+  for (const other of origin.diagrams)
+    if (showsAll && other !== origin.diagram) omitted.push(`diagram “${other.name}”`);
+  // The first page keeps the notes that have no event on any page.
+  const isOnFurtherPage = (index: number): boolean => further.some(({ notes }) => notes[index]!.event >= 0);
+  const notes = loaded.notes.filter(({ event }, index) => event >= 0 || !isOnFurtherPage(index));
+  return [
+    { ...loaded, notes, missing: [...(loaded.missing ?? []), ...omissionOf(omitted)] },
+    ...further.map((run) => ({ ...run, notes: run.notes.filter(({ event }) => event >= 0) })),
+  ];
+}
+
+export function pageExecutionOf(trace: Trace): Page['execution'] {
+  const origin = diagramOriginOf(trace);
+  if (origin?.execution === undefined || origin.diagram.executions.length === 1) return undefined;
+  const { number, name, isGuess } = origin.execution;
+  // The numbers count through all diagrams of a file.
+  const total = origin.diagrams.length === 1 ? ` of ${grouped(origin.diagram.executions.length)}` : '';
+  return { number, conditions: name, line: `Execution ${number}${total}${isGuess ? ` · ${GUESS}` : ''}` };
+}
+
+/** Returns a page and those of its further executions, each with its conditions in its title. */
+export function withExecutions(first: Page, further: readonly Page[] = []): Page[] {
+  if (first.execution === undefined) return [first];
+  return [first, ...further].map((page) => ({ ...page, title: `${first.title}: ${page.execution!.conditions}` }));
+}
+
+function omissionOf(names: readonly string[]): string[] {
+  const rest = names.length > MAX_NAMED ? `, and ${grouped(names.length - MAX_NAMED)} more` : '';
+  return names.length === 0 ? [] : [`Not shown: ${names.slice(0, MAX_NAMED).join(', ')}${rest}.`];
+}
+
+/** A note keeps its event if it has one. Otherwise its rule may match in the other execution. */
+function movedNote(note: PinnedNote, from: Trace, to: Trace): PinnedNote {
+  const { was, until: _, ...content } = note;
+  const parsed = parseLocationHeading(note.pin ?? '');
+  const { at, until } = parsed.ok ? parsed.place : {};
+  if (at === undefined) return note;
+  const isSameDiagram = diagramOriginOf(from)!.diagram === diagramOriginOf(to)!.diagram;
+  const event = isSameDiagram && note.event >= 0 ? sameEventIn(to, from, note.event) : find(to, at);
+  if (event < 0) return { ...content, event, was: was ?? `at “${shownEventCaption(from, note.event)}”` };
+  const last = until === undefined ? -1 : find(to, until);
+  return { ...content, event, ...(last > event && { until: last }) };
+}
