@@ -61,6 +61,7 @@ import type { ControlTrack } from '../base/control';
 import type { ControlTarget, ControlsState, PreviewRequest } from './controls';
 import type { Highlight } from '../trace/highlight';
 import type { AuthoredLine } from '../trace/authored';
+import type { DiagramSummary, ExecutionChoice } from '../trace/authored-diagram';
 
 /** A chunk of the columns: `count` events from index `from`, encoded by `packColumns`. */
 export interface ColumnsChunk {
@@ -193,6 +194,10 @@ export interface DocumentInfo {
     | {
         readonly labels: readonly string[];
         readonly shown: number;
+        /** Set for a Mermaid or PlantUML file. */
+        readonly diagrams?: readonly DiagramSummary[];
+        /** True if the run has all branches of a diagram. Its order is not causal. */
+        readonly isWhole?: boolean;
         /** Number of traces from the receiver. They have no file, and the first label represents all of them. */
         readonly received?: number;
         /** The ID of the received trace that is shown. */
@@ -759,7 +764,9 @@ export type ViewMessage =
   /** Prompt for an event or a time to go to. */
   | { readonly type: 'askGoTo' }
   /** Show another execution (1-based) of a recorded trace. */
-  | { readonly type: 'showExecution'; readonly execution: number }
+  | ({ readonly type: 'showExecution' } & ExecutionChoice)
+  /** Switch from a whole diagram to an execution that has this event, or back. */
+  | { readonly type: 'switchBranches'; readonly run: number; readonly event: number }
   /** Show recorded times corrected to a common clock, or by each lane's own clock. */
   | { readonly type: 'showTimes'; readonly times: 'corrected' | 'recorded' }
   /** Show one lane per instance or agent, or one per service. */

@@ -56,6 +56,13 @@ export interface ExecutionChoice {
   readonly isWhole?: boolean | undefined;
 }
 
+/** A diagram as plain data, for the editor's list of choices. */
+export interface DiagramSummary {
+  readonly name: string;
+  readonly executions: readonly number[];
+  readonly hasWhole: boolean;
+}
+
 const attached = new WeakMap<Trace, DiagramOrigin>();
 
 /** Returns undefined for another format. */
@@ -91,4 +98,16 @@ export function executionOfEvent(trace: Trace, event: number): AuthoredExecution
   const origin = attached.get(trace);
   const statement = origin?.statements[event];
   return statement && origin?.diagram.executions.find((execution) => execution.includes(statement));
+}
+
+export function diagramChoicesOf(trace: Trace): {
+  readonly diagrams?: readonly DiagramSummary[];
+  readonly isWhole?: boolean;
+} {
+  const diagrams = diagramOriginOf(trace)?.diagrams.map(({ name, executions, whole }) => ({
+    name,
+    executions: executions.map(({ number }) => number),
+    hasWhole: whole !== undefined,
+  }));
+  return diagrams === undefined ? {} : { diagrams, isWhole: isWholeDiagram(trace) };
 }

@@ -36,7 +36,8 @@ import { intervals, lastWriteLoses } from './clock-scenes';
 import { traceOf } from '../../src/trace/trace';
 import type { Figure, Trace, TraceHeader } from '../../src/trace/trace';
 import { compareRuns } from '../trace/compare/run-jobs';
-import { readMermaid } from '../../src/formats/sequences/read';
+import { plantuml, readMermaid } from '../../src/formats/sequences/read';
+import { diagramChoicesOf, isWholeDiagram } from '../../src/trace/authored-diagram';
 import { authoredLinesOf } from '../../src/trace/authored';
 
 export interface Scene {
@@ -203,11 +204,14 @@ function spans(): Scene {
   return { ...plain(trace), info: infoOf(trace.header, { kind: 'trace', readOnly: true, hasSpans: true }) };
 }
 
-/** Parses `window.recorded` as a Mermaid file. */
+/** Parses `window.recorded` as a Mermaid or PlantUML file, with all its branches. */
 function mermaid(): Scene {
-  const { trace } = readAll(readMermaid({}), window.recorded ?? '');
+  const text = window.recorded ?? '';
+  const read = text.startsWith('@startuml') ? plantuml.read! : readMermaid;
+  const { trace, executions: labels } = readAll(read({ isWhole: true }), text);
+  const executions = isWholeDiagram(trace) ? { labels: labels!, shown: 1, ...diagramChoicesOf(trace) } : undefined;
   const authoredLines = authoredLinesOf(trace);
-  return { ...plain(trace), info: infoOf(trace.header, { kind: 'trace', readOnly: true, authoredLines }) };
+  return { ...plain(trace), info: infoOf(trace.header, { kind: 'trace', readOnly: true, authoredLines, executions }) };
 }
 
 /** Parses `window.recorded` as the logs of a cluster. */

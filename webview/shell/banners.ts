@@ -6,14 +6,13 @@ import { comparisonBanner } from '../features/compare/comparison';
 import { setHidden } from '../ui/part';
 import { showsTree } from '../store/view/time-axis';
 import type { Part } from '../ui/part';
-import { truncatedLine } from '../../src/base/text';
-import { grouped } from '../../src/base/count';
 import { KIND } from '../../src/trace/trace';
 import type { Causal } from '../store/causality/causal';
 import type { Run, Store } from '../store/store';
 import type { Transport } from '../store/host/transport';
 import { focusDiagram } from '../ui/focus-diagram';
 import { icon } from '../ui/icon';
+import { entryText, executionChoices } from './execution-choices';
 
 /** Maximum number of executions in the dropdown. */
 const MAX_EXECUTIONS = 500;
@@ -130,40 +129,35 @@ export function createBanners(
   function executionsBanner(): TemplateResult | typeof nothing {
     const found = multipleExecutions(store.run);
     if (found === undefined) return nothing;
-    const { labels, received, shown } = found;
-    const show = (execution: number): void => transport.send({ type: 'showExecution', execution });
-    const isLog = ['shiviz', undefined].includes(store.run?.info.header.source);
-    const stepButton = (delta: number, label: string, iconName: string): TemplateResult => html`<vscode-button
+    const { label, noun, countText, entries, current } = executionChoices(found, store.run?.info.header.source);
+    const show = (index: number): void => {
+      const { choice } = entries[index]!;
+      transport.send({ type: 'showExecution', ...choice });
+    };
+    const stepButton = (delta: number, name: string, iconName: string): TemplateResult => html`<vscode-button
       appearance="icon"
-      aria-label=${label}
-      title=${label}
-      ?disabled=${shown + delta < 1 || shown + delta > labels.length}
-      @click=${() => show(shown + delta)}
+      aria-label=${name}
+      title=${name}
+      ?disabled=${entries[current + delta] === undefined}
+      @click=${() => show(current + delta)}
       >${icon(iconName)}</vscode-button
     >`;
     // If there are too many, list those around the current one.
-    const from = Math.max(0, Math.min(shown - MAX_EXECUTIONS / 2, labels.length - MAX_EXECUTIONS));
+    const from = Math.max(0, Math.min(current + 1 - MAX_EXECUTIONS / 2, entries.length - MAX_EXECUTIONS));
+    const options = entries
+      .slice(from, from + MAX_EXECUTIONS)
+      .map(
+        (entry, k) =>
+          html`<option value=${String(from + k + 1)} .selected=${from + k === current}>${entryText(entry)}</option>`,
+      );
     return html`<div class="banner executions">
-      ${icon('layers')}<label for="execution">${isLog ? 'Execution' : 'Trace'}</label>
-      <select id="execution" @change=${(event: Event) => show(Number((event.target as HTMLSelectElement).value))}>
-        ${labels.slice(from, from + MAX_EXECUTIONS).map((label, k) => {
-          const execution = from + k + 1;
-          return html`<option value=${String(execution)} .selected=${execution === shown}>${
-            received === undefined
-              ? [String(execution), ...(label === '' ? [] : [truncatedLine(label, 110)])].join(': ')
-              : truncatedLine(label, 110)
-          }</option>`;
-        })}
+      ${icon('layers')}<label for="execution">${label}</label>
+      <select id="execution" @change=${(event: Event) => show(Number((event.target as HTMLSelectElement).value) - 1)}>
+        ${options}
       </select>
-      <span class="count">${
-        received === undefined
-          ? `of ${grouped(labels.length)} in this ${isLog ? 'log' : 'file'}`
-          : shown === 1
-            ? `${grouped(received)} received`
-            : `of ${grouped(received)} received`
-      }</span>
-      ${stepButton(-1, isLog ? 'Previous execution' : 'Previous trace', 'chevron-left')}${stepButton(1, isLog ? 'Next execution' : 'Next trace', 'chevron-right')}
-      ${received === undefined ? nothing : followControl(found.isFollowing === true)}
+      <span class="count">${countText}</span>
+      ${stepButton(-1, `Previous ${noun}`, 'chevron-left')}${stepButton(1, `Next ${noun}`, 'chevron-right')}
+      ${found.received === undefined ? nothing : followControl(found.isFollowing === true)}
     </div>`;
   }
 

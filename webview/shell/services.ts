@@ -2,6 +2,7 @@
 import { fetchExplanation } from '../../src/rpc/packed-explanation';
 import { createCausalActions } from '../features/causality/causal-actions';
 import type { CausalActions } from '../features/causality/causal-actions';
+import { switchBranchesWithView } from '../features/causality/whole-diagram';
 import { createWhy } from '../features/causality/why';
 import type { Why } from '../features/causality/why';
 import { createCausal } from '../store/causality/causal';
@@ -66,6 +67,7 @@ export function createServices(transport: Transport, previousView: string | unde
   const causal = createCausal(store);
   const sideTabs = createSideTabs(store);
   const why = createWhy(store, causal, sideTabs, transport);
+  switchBranchesWithView(store, transport);
   const causalActions = createCausalActions(store, why);
   const laneActions = createLaneActions(store);
   const find = createFind(

@@ -66,7 +66,7 @@ export const sequenceStyles = css`
     fill: var(--ground);
   }
   .actor-line,
-  .actor-man line {
+  .actor-top line {
     stroke: var(--outline);
     stroke-width: 1;
   }
@@ -87,7 +87,7 @@ export const sequenceStyles = css`
     fill: none;
     stroke-width: 1.6;
   }
-  /* A lost message: its line ends in a cross of two strokes. */
+  /* An author's cross has two strokes. It marks an error or a loss. */
   .message:has(polyline + polyline) > :not(text) {
     stroke: var(--vscode-errorForeground, var(--ink));
     stroke-width: 1.8;
@@ -111,6 +111,10 @@ export const sequenceStyles = css`
     fill: none;
     stroke: var(--vscode-descriptionForeground);
     stroke-dasharray: 3 3;
+  }
+  .lane-box {
+    fill: color-mix(in srgb, var(--ink) 4%, transparent);
+    stroke: var(--outline);
   }
   .rect {
     stroke: var(--vscode-contrastBorder, none);

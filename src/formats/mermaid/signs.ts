@@ -24,6 +24,7 @@ export function signsOf(frame: TextFrame, { ring, statements }: SequenceContent,
       return { colour, icon, node, setting: settingOf(whole, node) };
     }),
     colours: lines.map((line) => (line.is === 'arrow' ? arrowColour(whole, line) : noteColour(whole, values, line))),
+    frameLabels: statements.flatMap((statement) => (statement.is === 'block' ? (statement.label ?? []) : [])),
     result: ring && {
       look: ring.look,
       isAtCause: isRingAtCause(frame),

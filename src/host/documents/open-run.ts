@@ -3,6 +3,7 @@ import { commands, window } from 'vscode';
 import type { Uri } from 'vscode';
 import { locate } from '../../notes/user/location';
 import type { RunLocation } from '../../notes/user/location';
+import type { ExecutionChoice } from '../../trace/authored-diagram';
 import { executionWith } from '../../trace/match';
 import { nameOf } from '../files';
 import type { Host } from '../host';
@@ -13,7 +14,12 @@ import type { View } from '../view/views';
 const RUN_TIMEOUT_MS = 60_000;
 
 /** Resolves to whether the diagram opened and, if there is a location, whether its run has it. */
-export async function openRun(host: Host, uri: Uri, location?: RunLocation, execution?: number): Promise<boolean> {
+export async function openRun(
+  host: Host,
+  uri: Uri,
+  location?: RunLocation,
+  choice?: ExecutionChoice,
+): Promise<boolean> {
   const editor = editorOf(uri);
   try {
     if (editor === SCENARIO_EDITOR) await openDiagram(uri);
@@ -24,7 +30,7 @@ export async function openRun(host: Host, uri: Uri, location?: RunLocation, exec
     );
     return false;
   }
-  return location === undefined ? true : goToLocation(host, uri, location, execution);
+  return location === undefined ? true : goToLocation(host, uri, location, choice);
 }
 
 function editorOf({ path }: Uri): string {
@@ -33,28 +39,46 @@ function editorOf({ path }: Uri): string {
 }
 
 /** Goes to a location in a diagram that is open or opening, once its run has finished. */
-export async function goToLocation(host: Host, uri: Uri, location: RunLocation, execution?: number): Promise<boolean> {
+export async function goToLocation(
+  host: Host,
+  uri: Uri,
+  location: RunLocation,
+  choice?: ExecutionChoice,
+): Promise<boolean> {
   let view = await viewOf(host, uri);
-  if (view !== undefined && execution !== undefined) {
-    if (execution > (view.feed.run?.info.executions?.labels.length ?? 0)) {
-      void window.showWarningMessage(`This link doesn’t match the file: it has no execution ${execution}.`);
+  const executions = view?.feed.run?.info.executions;
+  // An index counts the events of an execution, unless the link names the whole diagram.
+  if (location.kind === 'step' && executions?.isWhole === true) choice ??= { execution: executions.shown };
+  if (view !== undefined && choice !== undefined && !shows(view, choice)) {
+    const { execution, isWhole = false } = choice;
+    if (execution > ((isWhole ? executions?.diagrams : executions?.labels)?.length ?? 0)) {
+      const missing = `${isWhole ? 'diagram' : 'execution'} ${execution}`;
+      void window.showWarningMessage(`This link doesn’t match the file: it has no ${missing}.`);
       return false;
     }
-    view.showExecution?.(execution);
-    view = await viewOf(host, uri, execution);
+    view.showExecution?.(execution, isWhole);
+    view = await viewOf(host, uri, choice);
   }
   const run = view?.feed.run;
   if (view === undefined || run === undefined) return false;
   const other = location.kind === 'event' ? executionWith(run.trace, location.rule) : undefined;
-  if (other !== undefined) return goToLocation(host, uri, location, other);
+  if (other !== undefined) return goToLocation(host, uri, location, { execution: other });
   const found = locate(location, run.trace);
   if (found.ok) view.send({ type: 'goTo', event: found.event });
   else void window.showWarningMessage(`This link doesn’t match the run: ${found.message}.`);
   return found.ok;
 }
 
+/** The first execution stands for a diagram that has no alternatives, or is too large. */
+function shows({ feed }: View, { execution, isWhole = false }: ExecutionChoice): boolean {
+  const executions = feed.run?.info.executions;
+  if (executions === undefined) return isWhole && execution === 1;
+  const hasWhole = executions.diagrams?.[execution - 1]?.hasWhole === true;
+  return executions.shown === execution && (executions.isWhole === true) === (isWhole && hasWhole);
+}
+
 /** Resolves to a visible view of the file once it shows a finished run, or to undefined on timeout. */
-export function viewOf(host: Host, uri: Uri, execution?: number): Promise<View | undefined> {
+export function viewOf(host: Host, uri: Uri, choice?: ExecutionChoice): Promise<View | undefined> {
   return new Promise((resolve) => {
     const subscriptions: { dispose(): void }[] = [];
     const watched = new Set<View>();
@@ -71,7 +95,7 @@ export function viewOf(host: Host, uri: Uri, execution?: number): Promise<View |
       for (const view of active ? [active] : views) {
         const { run } = view.feed;
         // The webview has loaded the run only once it has reported its step.
-        const isWanted = execution === undefined || run?.info.executions?.shown === execution;
+        const isWanted = choice === undefined || shows(view, choice);
         if (run?.over === true && isWanted && view.step?.run === run.number && !view.isReloading) return end(view);
         if (!watched.has(view)) subscriptions.push(view.feed.changed(check));
         watched.add(view);

@@ -48,6 +48,7 @@ export function registerTraceEditors(
     const reportProblems = problemReporter(uri, diagnostics);
     const trace = openTrace({
       path: uri.path,
+      opensWhole: true,
       bytes: () => contentOf(uri, host.onError, openFile),
       patterns: async () => (await import('../recording/pattern-files')).readPatternFiles(uri),
       layout: () => layouts.of(uri),
@@ -82,7 +83,7 @@ export function registerTraceEditors(
         feed: trace,
         // Open only the Problems panel: the file may be too large for a text editor.
         showProblem: async () => void (await commands.executeCommand('workbench.actions.view.problems')),
-        showExecution: (execution) => trace.showExecution(execution),
+        showExecution: (execution, isWhole) => trace.showExecution(execution, isWhole),
         showTimes: (times) => trace.showTimes(times),
         showLanes: (lanes) => trace.showLanes(lanes),
         async perspective({ info, trace: shown }, node) {

@@ -117,7 +117,9 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
       showLine: ({ line }) => openSource(uri, undefined, new Range(Math.max(0, line - 1), 0, Math.max(0, line - 1), 0)),
       showProblem: ({ index }) => source.showProblem(index),
       askGoTo: async () => (await import('../view/prompt-go-to')).promptGoTo(view),
-      showExecution: ({ execution }) => showExecution?.(execution),
+      showExecution: ({ execution, isWhole }) => showExecution?.(execution, isWhole),
+      switchBranches: async ({ run, event }) =>
+        (await import('../recording/switch-branches')).switchBranches(host, view, run, event),
       showTimes: ({ times }) => source.showTimes?.(times),
       showLanes: ({ lanes }) => source.showLanes?.(lanes),
       hold: ({ isHeld }) => live?.hold(isHeld),

@@ -26,7 +26,7 @@ export interface ViewSource {
   /** Scenarios only: dismisses the ghost of the last edit. */
   dismissGhost?(run: number): void;
   /** Recordings with several executions only. */
-  showExecution?(execution: number): void;
+  showExecution?(execution: number, isWhole?: boolean): void;
   /** Recordings with skewed clocks only. */
   showTimes?(times: 'corrected' | 'recorded'): void;
   showLanes?(lanes: 'instances' | 'services'): void;

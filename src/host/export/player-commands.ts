@@ -35,7 +35,7 @@ export async function present(host: Host, argument: unknown, selected: unknown):
     // The page has the position and the answers.
     retainContextWhenHidden: true,
   });
-  takeNotes(host, panel, built.sources, publication);
+  takeNotes(host, panel, built, publication);
   panel.webview.html = built.html;
   const remarks = [...built.errors, ...built.omissions];
   const warning = remarksText(remarks, publication.warnings());

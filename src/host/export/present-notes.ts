@@ -8,6 +8,7 @@ import type { Publication } from '../../player/publish/publication';
 import type { Host } from '../host';
 import { LIVE_SCHEME } from '../documents/live-scheme';
 import { openNoteForm } from '../documents/open-note-form';
+import { openRun } from '../documents/open-run';
 import type { LiveRun } from '../view/feed';
 import { publishedNotes } from './publication';
 
@@ -17,7 +18,7 @@ const NO_RUN = 'A note belongs to a run in a file. Go to a page with a scenario 
 export function takeNotes(
   host: Host,
   panel: WebviewPanel,
-  sources: BuiltDeck['sources'],
+  { sources, deck }: Pick<BuiltDeck, 'sources' | 'deck'>,
   publication: Publication,
 ): void {
   /** The runs whose note form was opened, by the id of their page. */
@@ -28,6 +29,10 @@ export function takeNotes(
     const address = sources.get(page);
     const uri = address === undefined ? undefined : Uri.parse(address);
     if (uri === undefined || uri.scheme === LIVE_SCHEME) return void window.showInformationMessage(NO_RUN);
+    const execution = deck.pages.find(({ id }) => id === page)?.execution?.number;
+    // The event of the request is an index in the page's execution.
+    const location = { kind: 'step', event: Math.max(0, event) } as const;
+    if (execution !== undefined && !(await openRun(host, uri, location, { execution }))) return;
     const run = (await openNoteForm(host, uri, () => event))?.feed.run;
     // The events of a what-if in the diagram are not those of the page.
     if (run !== undefined && run.info.isWhatIf !== true) annotated.set(page, { uri, run });

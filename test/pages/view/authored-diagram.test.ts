@@ -39,3 +39,49 @@ test('Details does not call a note a log line', async () => {
   await view.pane('Event');
   await expect.poll(() => view.page.getByText('has the note “Part 1: check the member”').count()).toBeGreaterThan(0);
 });
+
+const BRANCHES = `@startuml
+box "Branch"
+actor clerk
+end box
+database store
+clerk -> store : save
+group #EEEEEE Nightly copy
+alt full
+store -->x clerk : rejected
+else free
+store --> clerk
+end
+end
+@enduml`;
+const textsOf = (selector: string) => () => view.page.locator(selector).allTextContents();
+const sent = (wanted: string) => () =>
+  view.page.evaluate((name) => window.fakeHost.received.filter(({ type }) => type === name), wanted);
+
+test('draws all branches in their frames, below the shapes and boxes of the participants', async () => {
+  view = await stage.open({ mermaid: BRANCHES, first: true, query: '&story' });
+  await expect.poll(textsOf('.messages > g')).toEqual(['save', 'rejected', '']);
+  expect(await textsOf('.fragment:has-text("Nightly") > .labelText')()).toEqual(['group']);
+  expect(await textsOf('fl-sequence-view .heads text')()).toEqual(['Branch', 'clerk', 'store']);
+  expect([await countOf('.heads circle')(), await countOf('.heads .lane-box')()]).toEqual([1, 1]);
+  await view.page.keyboard.press('End');
+  await expect
+    .poll(textOf('.step-text .words'))
+    .toBe('Group “Nightly copy” › Case “free”: store sends a message to clerk.');
+  expect(await textsOf('#execution option')()).toEqual(['Whole diagram', 'Execution 1: full', 'Execution 2: free']);
+  await view.page.selectOption('#execution', { index: 2 });
+  await expect.poll(sent('showExecution')).toEqual([{ type: 'showExecution', execution: 2 }]);
+});
+
+test('derives no causes from all branches, and requests an execution for another view', async () => {
+  view = await stage.open({ mermaid: BRANCHES, first: true, query: '&story' });
+  await view.tab('Why');
+  await expect.poll(textOf('.why-answer')).toContain('Show an execution with this step');
+  await view.tab('Details');
+  await view.pane('Event');
+  await view.page.locator('fl-event-panel').waitFor();
+  expect(await view.page.locator('fl-cone-facts, fl-clock-facts').count()).toBe(0);
+  expect(await sent('switchBranches')()).toEqual([]);
+  await view.show('Event list');
+  await expect.poll(sent('switchBranches')).toMatchObject([{ event: 0 }]);
+});

@@ -13,6 +13,7 @@ import type { SideTabs } from '../../store/view/side-tabs';
 import { eventsOfStep } from '../../store/steps/step-position';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
+import { showsAllBranches } from './whole-diagram';
 
 export interface Why {
   /** The latest response of the host. While the next one is loading, it is about another step. */
@@ -182,6 +183,7 @@ export function createWhy(store: Store, causal: Causal, tabs: SideTabs, transpor
 
   function nextSubject(): number | undefined {
     if (tabs.shown !== 'why' || run === undefined || store.step >= run.columns.length) return undefined;
+    if (showsAllBranches(run)) return undefined;
     if ((openedAt ?? store.step) === store.step && !isAsked && newViolationOf(run) !== undefined)
       return newViolationOf(run);
     const isKnown = (event: number): boolean => run!.seenBy?.knows(event) !== false;

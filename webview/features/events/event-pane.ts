@@ -15,6 +15,7 @@ import '../causality/cone-facts';
 import type { createClockReadings } from '../clocks/clock-readings';
 import type { createComparedEvent } from '../compare/comparison';
 import { eventRef, isTimed } from '../../store/run/event-labels';
+import { showsAllBranches } from '../causality/whole-diagram';
 
 const MAX_EFFECTS = 8;
 const MAX_EVIDENCE = 20;
@@ -50,8 +51,12 @@ export function createEventPane(
       .partner=${partner >= 0 && partner !== cause && columns.cause[partner] !== step ? eventRef(run, partner) : undefined}
       .evidence=${evidence(run, step)}
       .noted=${run.notes.some(({ event }) => event === step)}
-    ></fl-event-panel>${coneFacts(run)}${run.info.comparison === undefined ? readings.template() : nothing}`;
+    ></fl-event-panel>${showsAllBranches(run) ? nothing : causalFacts(run)}`;
   };
+
+  function causalFacts(run: Run): TemplateResult {
+    return html`${coneFacts(run)}${run.info.comparison === undefined ? readings.template() : nothing}`;
+  }
 
   /**
    * Returns the first effects and their total count. In a comparison, uses the effects in the event's own run, unless

@@ -93,7 +93,7 @@ export class EventPanel extends LitElement {
       event.kind === 'violation' ? (detail as { readonly detail?: string } | undefined)?.detail : undefined;
     return html`
       <div class="panel ${event.kind}">
-        <h2>${kindGlyph(event)}<span>${kindTitle(event.kind)}</span></h2>
+        <h2>${kindGlyph(event)}<span>${event.isCross === true ? 'Arrow with a cross' : kindTitle(event.kind)}</span></h2>
         <p class="sentence"><bdi>${truncatedLine(eventSentence(event, detail), MAX_SENTENCE_CHARS)}</bdi></p>
         ${reason === undefined ? nothing : html`<p class="why">${truncatedLine(reason, MAX_SENTENCE_CHARS)}</p>`}
         ${violationDetail ? html`<p class="why">${truncatedLine(violationDetail, MAX_SENTENCE_CHARS)}</p>` : nothing}

@@ -8,6 +8,7 @@ import type { EventRef } from '../../../src/diagram/labels/event-labels';
 /** Returns undefined if there is nothing to explain. */
 export function reasonSentence(event: EventRef, detail: EventDetail | undefined): string | undefined {
   if (detail === undefined) return undefined;
+  if (event.isCross === true) return 'The diagram does not say whether this message arrives.';
   if (event.kind === 'lose') return oneLine(lossSentence(event, detail as EventDetails['lose']));
   if (event.kind === 'crash' || event.kind === 'restart') {
     const { by } = detail as EventDetails['crash'];

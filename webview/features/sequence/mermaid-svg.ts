@@ -133,6 +133,22 @@ export function moveFrame(frame: SVGGElement, box: Box, title: readonly string[]
   setText(frame.querySelector('.loopText')!, title, titleX, box.top + TAB.textTopPx);
 }
 
+/** Replaces the keywords of the frames, from top to bottom. */
+export function labelFrames({ frames }: MermaidPicture, labels: readonly string[]): void {
+  const texts = frames.map((frame) => frame.querySelector('.labelText')!);
+  texts.sort((a, b) => numberOf(a, 'y') - numberOf(b, 'y'));
+  for (const [index, text] of texts.entries()) text.textContent = labels[index] ?? text.textContent;
+}
+
+/** Ends the boxes around participants at `bottom`, and repeats their top in the sticky heads. */
+export function fitBoxes({ svg, heads, lanesTop }: MermaidPicture, bottom: number): void {
+  for (const box of svg.querySelectorAll('.box > rect')) {
+    const [x, y, width] = [numberOf(box, 'x'), numberOf(box, 'y'), numberOf(box, 'width')];
+    setAttributes(box, { class: 'lane-box', height: bottom - y });
+    heads.prepend(element('path', { class: 'lane-box', d: `M${x} ${lanesTop + 1}V${y}h${width}V${lanesTop + 1}` }));
+  }
+}
+
 function numberOf(part: Element, attribute: string): number {
   return Number(part.getAttribute(attribute));
 }

@@ -8,7 +8,7 @@ import type { Subtitle } from './head-subtitles';
 import type { Fonts } from './layout/metrics';
 import { MIN_SCALE, planRows } from './layout/plan';
 import type { LineBox } from './line-boxes';
-import { laneX, moveLifeline, readPicture } from './mermaid-svg';
+import { fitBoxes, labelFrames, laneX, moveLifeline, readPicture } from './mermaid-svg';
 import type { MermaidLine, MermaidPicture } from './mermaid-svg';
 import { rect, setAttributes } from './svg-elements';
 
@@ -38,10 +38,8 @@ type Content = Pick<Picture, 'boxes' | 'subtitles'>;
 /** `svg` must be in the document. */
 export function completePicture(svg: SVGSVGElement, options: PictureOptions): Picture {
   const { signs } = options;
-  const picture = readPicture(svg);
-  const content = signs?.rows
-    ? arrangeRun(picture, signs, signs.rows, options)
-    : keepLayout(picture, signs?.colours.length);
+  const picture = signs?.rows ? readPicture(svg) : withAlignedHeads(readPicture(svg));
+  const content = signs?.rows ? arrangeRun(picture, signs, signs.rows, options) : keepLayout(picture, signs);
   if (signs !== undefined) drawSigns(picture, content.boxes, signs);
   const { x, y, width } = svg.viewBox.baseVal;
   const bottom = picture.lanesTop + HEADS_PAD_PX;
@@ -63,8 +61,19 @@ function arrangeRun(picture: MermaidPicture, signs: SequenceSigns, rows: RunRows
   return { boxes, subtitles: [] };
 }
 
-/** The lines from `count` on only reserve their width. They are deleted, and the picture is cropped above them. */
-function keepLayout({ lanes, lines, svg }: MermaidPicture, count = lines.length): Content {
+/** The heads of an author's shapes have different heights, and a name can extend below the start of its lifeline. */
+function withAlignedHeads(picture: MermaidPicture): MermaidPicture {
+  const bottoms = picture.lanes.map(({ head }) => head.getBBox()).map(({ y, height }) => y + height);
+  const lanesTop = Math.max(picture.lanesTop, ...bottoms);
+  for (const [lane, { head }] of picture.lanes.entries())
+    head.setAttribute('transform', `translate(0 ${lanesTop - bottoms[lane]!})`);
+  return { ...picture, lanesTop };
+}
+
+/** The lines without signs only reserve their width. They are deleted, and the picture is cropped above them. */
+function keepLayout(picture: MermaidPicture, signs: SequenceSigns | undefined): Content {
+  const { lanes, lines, svg } = picture;
+  const count = signs?.colours.length ?? lines.length;
   const boxes = lines.slice(0, count + 1).map(measureLine);
   if (lines.length > count) {
     const bottom = boxes.pop()!.top + TAIL_PX;
@@ -72,6 +81,8 @@ function keepLayout({ lanes, lines, svg }: MermaidPicture, count = lines.length)
     for (const lane of lanes) moveLifeline(lane, laneX(lane), bottom);
     setSize(svg, svg.viewBox.baseVal.x, svg.viewBox.baseVal.width, bottom);
   }
+  labelFrames(picture, signs?.frameLabels ?? []);
+  fitBoxes(picture, svg.viewBox.baseVal.y + svg.viewBox.baseVal.height);
   return { boxes, subtitles: [] };
 }
 

@@ -4,6 +4,7 @@
  * Properties:
  * - `at`, `stepUs`: the snapshot, and the time of its step
  * - `timed`: whether the trace has timestamps
+ * - `hasCrosses`: whether a `lose` event is only an author's cross
  * - `tOf`: returns the time of an event in microseconds
  *
  * Events: `go` {index}
@@ -26,11 +27,13 @@ export class PendingPanel extends LitElement {
     at: { attribute: false },
     stepUs: { type: Number },
     timed: { type: Boolean },
+    hasCrosses: { attribute: false },
     tOf: { attribute: false },
   };
   declare at: PendingAt | undefined;
   declare stepUs: number;
   declare timed: boolean;
+  declare hasCrosses: boolean;
   declare tOf: (event: number) => number;
 
   constructor() {
@@ -38,6 +41,7 @@ export class PendingPanel extends LitElement {
     this.at = undefined;
     this.stepUs = 0;
     this.timed = true;
+    this.hasCrosses = false;
     this.tOf = () => 0;
   }
 
@@ -89,11 +93,12 @@ export class PendingPanel extends LitElement {
   }
 
   #message({ send, from, to, type, end, arrives }: MessageInFlight): TemplateResult {
+    const loss = this.hasCrosses ? 'ends in a cross' : 'will be lost';
     const fate = this.timed
-      ? `${arrives ? 'arrives' : 'will be lost'} ${formatDelay(this.tOf(end) - this.stepUs)}`
+      ? `${arrives ? 'arrives' : loss} ${formatDelay(this.tOf(end) - this.stepUs)}`
       : arrives
         ? 'will arrive'
-        : 'will be lost';
+        : loss;
     return this.#row(
       arrives ? 'right' : 'lost',
       send,

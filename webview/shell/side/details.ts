@@ -7,6 +7,7 @@ import type { TemplateResult } from 'lit';
 import { truncatedLine } from '../../../src/base/text';
 import type { SeedsState } from '../../../src/rpc/seeds';
 import { createPerspective } from '../../features/causality/perspective';
+import { executionOffer, showsAllBranches } from '../../features/causality/whole-diagram';
 import { invariantsAt, invariantsBadge, invariantsTemplate } from '../../features/checks/invariants';
 import { createOperations } from '../../features/checks/operations';
 import { showsVerdicts, verdictsBadge, verdictsTemplate } from '../../features/checks/verdicts';
@@ -107,7 +108,7 @@ export function createDetails(
     perspective: {
       title: 'What a node sees',
       isOffered: ({ info, seenBy }) => store.view.pane === 'perspective' || (info.compare ?? seenBy) !== undefined,
-      content: perspective.template,
+      content: (run) => (showsAllBranches(run) ? executionOffer(store, transport) : perspective.template()),
     },
   };
 

@@ -6,6 +6,7 @@
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { NoteOffer } from '../../../src/rpc/note-draft';
+import { executionOffer, showsAllBranches } from '../../features/causality/whole-diagram';
 import { whySection } from '../../features/causality/why-section';
 import type { ExplanationView } from '../../features/explain/explanation-view';
 import { createFigures } from '../../features/figures/figures';
@@ -187,7 +188,8 @@ export function createSideArea(services: Services, requestRender: () => void): S
     // A saved form must not stay in the hidden tab, where the next note would inherit its undo history.
     if (shown !== 'notes' && store.view.draft === undefined) render(nothing, panels.notes);
     if (shown === 'span') render(firstTab.spanTab(run), panels.span);
-    else if (shown === 'why') render(whySection(store, why), panels.why);
+    else if (shown === 'why')
+      render(showsAllBranches(store.run) ? executionOffer(store, transport) : whySection(store, why), panels.why);
     else if (shown === 'notes') render(notesTab(run), panels.notes);
     else if (shown === 'details') details.render(run, layout);
   }

@@ -9,6 +9,7 @@ import type { EventRef } from '../../../src/diagram/labels/event-labels';
 import type { Run } from '../store';
 import { fateOf, queuedBehind } from '../../../src/diagram/content/fate';
 import { isMessageEvent } from '../../../src/trace/kinds';
+import { hasAuthoredCrosses } from '../../../src/trace/authored';
 
 /** Collects what is known about event `i` without its details. */
 export function eventRef(run: Run, i: number): EventRef {
@@ -30,6 +31,7 @@ export function eventRef(run: Run, i: number): EventRef {
     ...(other === undefined ? {} : { other }),
     ...(fate === undefined ? {} : { fate }),
     ...(behind > 0 ? { behind } : {}),
+    ...(kind === KIND.lose && hasAuthoredCrosses(run.info.header) ? { isCross: true } : {}),
     ...placingOf(run, i),
     ...originOf(run, i),
   };

@@ -101,6 +101,9 @@ export function createRunReceiver(
   }
 
   function show(next: Run): void {
+    // A link or the reader has selected all branches of a diagram, which only the sequence view can show.
+    if (next.info.executions?.isWhole === true && state.run !== undefined)
+      state.view = { ...state.view, tab: 'sequence', seeAs: '' };
     state.run = next;
     incoming = undefined;
     if (next.info.authoredLines !== undefined && !state.view.openedAsSequence)

@@ -197,7 +197,7 @@ export function signatureOf(columns: ViewColumns, step: number): StepSignature |
 
 /** Returns a key that distinguishes the runs of one file by seed, or by execution of a recording. */
 export function runKey({ header, executions }: DocumentInfo): string {
-  return `${header.seed ?? ''}/${executions?.trace ?? executions?.shown ?? ''}`;
+  return `${header.seed ?? ''}/${executions?.trace ?? executions?.shown ?? ''}${executions?.isWhole === true ? '/whole' : ''}`;
 }
 
 /** Returns true if the event at the signature's index still has the same time, kind, node and label. */

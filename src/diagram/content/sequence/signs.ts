@@ -10,6 +10,8 @@ export interface SequenceSigns {
   readonly colours: readonly string[];
   /** Absent for an author's diagram, which keeps Mermaid's layout. */
   readonly rows?: RunRows | undefined;
+  /** The keyword of each block of an author's diagram, in source order. */
+  readonly frameLabels?: readonly string[];
   readonly result: SequenceResult | undefined;
 }
 

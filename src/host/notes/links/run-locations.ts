@@ -28,7 +28,8 @@ export async function openRunLocation(host: Host, uri: Uri, fragment: string): P
     return false;
   }
   const run = await followMove(uri);
-  return run !== undefined && openRun(host, run, parsed?.place, parsed?.execution);
+  const { place, execution, isWhole } = parsed ?? {};
+  return run !== undefined && openRun(host, run, place, execution === undefined ? undefined : { execution, isWhole });
 }
 
 /** Reports a moved file. Without a candidate, it resolves to `uri`, and `openRun` reports the missing file. */

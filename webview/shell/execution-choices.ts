@@ -1,0 +1,74 @@
+/** The entries of the dropdown that selects a trace, an execution or a whole diagram of a file. */
+import { grouped } from '../../src/base/count';
+import { truncatedLine } from '../../src/base/text';
+import type { DocumentInfo } from '../../src/rpc/messages';
+import type { ExecutionChoice } from '../../src/trace/authored-diagram';
+
+type Executions = NonNullable<DocumentInfo['executions']>;
+
+interface Entry {
+  readonly choice: ExecutionChoice;
+  readonly text: string;
+}
+
+export interface ExecutionChoices {
+  readonly label: string;
+  /** The noun after “Previous” and “Next”. */
+  readonly noun: string;
+  readonly countText: string;
+  readonly entries: readonly Entry[];
+  /** The index of the entry that is shown. */
+  readonly current: number;
+}
+
+const MAX_LABEL_CHARS = 110;
+
+/** `source` is the id of the file's format. */
+export function executionChoices(executions: Executions, source: string | undefined): ExecutionChoices {
+  const { labels, received, shown, diagrams } = executions;
+  if (diagrams !== undefined) return diagramChoices(executions);
+  const isLog = source === 'shiviz' || source === undefined;
+  const entries = labels.map((label, index): Entry => ({
+    choice: { execution: index + 1 },
+    text: received === undefined ? numbered(index + 1, label) : label,
+  }));
+  const countText =
+    received === undefined
+      ? `of ${grouped(labels.length)} in this ${isLog ? 'log' : 'file'}`
+      : `${shown === 1 ? '' : 'of '}${grouped(received)} received`;
+  const label = isLog ? 'Execution' : 'Trace';
+  return { label, noun: label.toLowerCase(), countText, entries, current: shown - 1 };
+}
+
+export function entryText({ text }: Entry): string {
+  return truncatedLine(text, MAX_LABEL_CHARS);
+}
+
+/** The diagrams come first, so that *Next* leads from one to the next. */
+function diagramChoices({ labels, shown, isWhole, diagrams = [] }: Executions): ExecutionChoices {
+  const wholes = diagrams
+    .filter(({ executions, hasWhole }) => hasWhole || executions.length === 1)
+    .map(({ name, executions }): Entry => ({
+      choice: { execution: executions[0]!, isWhole: true },
+      text: name || 'Whole diagram',
+    }));
+  const singles = diagrams
+    .flatMap(({ executions }) => (executions.length > 1 ? executions : []))
+    .map((execution): Entry => ({
+      choice: { execution },
+      text: `Execution ${numbered(execution, labels[execution - 1]!)}`,
+    }));
+  const entries = [...wholes, ...singles];
+  const isShown = ({ choice }: Entry): boolean => choice.execution === shown;
+  return {
+    label: 'Show',
+    noun: 'diagram or execution',
+    countText: diagrams.length > 1 ? `${grouped(diagrams.length)} diagrams` : `${grouped(labels.length)} executions`,
+    entries,
+    current: isWhole === true ? entries.findIndex(isShown) : entries.findLastIndex(isShown),
+  };
+}
+
+function numbered(number: number, label: string): string {
+  return label === '' ? String(number) : `${number}: ${label}`;
+}
