@@ -166,7 +166,8 @@ describe.each([
             const isSkipped = is && n !== shown;
             expect(event < 0 ? undefined : labelOf(trace, event + 2)).toBe(isSkipped ? undefined : `id${n}`);
             expect(executionWith(trace, rule)).toBe(isSkipped ? blocks.indexOf(n) + 2 : undefined);
-            if (!isSkipped) expect(ruleFor(trace, event)).toEqual({ ...rule, branches: 'all' });
+            if (!isSkipped)
+              expect(ruleFor(trace, event)).toEqual(blocks.length > 0 ? { ...rule, branches: 'all' } : rule);
           }
         }
       }),

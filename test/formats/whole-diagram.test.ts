@@ -102,9 +102,9 @@ describe('the picture', () => {
       'participant n1@{"type":"queue"} as b',
       'end',
       'participant n2 as c',
-      'n0->>n1:',
+      'n0->>n1: #8203;',
     ]);
-    expect([...writeMermaid(wholeOf(text), {})].join('')).not.toMatch(/box|actor|@|: $/m);
+    expect([...writeMermaid(wholeOf(text), {})].join('')).not.toMatch(/box|actor|@|8203/);
   });
 
   it('keeps the label of a box as text', async () => {

@@ -54,7 +54,7 @@ export const sequenceStyles = css`
     text-anchor: middle;
     stroke: none;
   }
-  :is(.actor-top, .actor-bottom) :is(rect, circle, ellipse, path),
+  :is(.actor-top, .actor-bottom) :is(rect, circle, ellipse, path, polygon),
   .note,
   .sequenceNumberCircle,
   .labelBox {

@@ -16,6 +16,7 @@ import { round } from '../layout/round';
 import { SELF_ARC_PX, headGap, lineOf, messagePath } from '../frame/message-path';
 import { requestArrowLabels, requestLossLabel, requestUnknownFateLabel } from '../labels/message-labels';
 import { markedArrows, writtenArrows } from './highlighted-events';
+import { hasAuthoredCrosses } from '../../trace/authored';
 
 /** Maximum number of messages that cross one window; more would be indistinguishable. */
 const MAX_CROSSING = 300;
@@ -43,7 +44,14 @@ export function drawMessages(frame: Frame): void {
     // The first message of a fold is represented by the fold's box, like the others.
     if (ref.send >= 0 && frame.axis.foldOf?.(ref.send) !== undefined && frame.axis.foldOf(ref.end) !== undefined)
       continue;
-    const line = messageLine(frame.axis, frame.lanes, ref, detailOf, columns.nodeIndex);
+    const line = messageLine(
+      frame.axis,
+      frame.lanes,
+      ref,
+      detailOf,
+      columns.nodeIndex,
+      hasAuthoredCrosses(frame.scene.info.header),
+    );
     if (Math.max(line.x1, line.x2) + SELF_ARC_PX < frame.left || Math.min(line.x1, line.x2) > frame.right) continue;
     lines.push(withHeadGap(frame, line));
   }

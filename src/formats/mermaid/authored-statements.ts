@@ -13,6 +13,8 @@ type EdgeWriter = (branch: AuthoredBranch, edge: Edge, line: AuthoredLine) => Bl
 
 /** The blocks for which Mermaid has a frame. */
 const FRAMED: ReadonlySet<string> = new Set(['alt', 'opt', 'loop', 'par', 'critical', 'break']);
+/** A zero-width space. Without a text, Mermaid draws an arrow directly below the previous one. */
+const BLANK_LABEL = '\u200b';
 const DIVIDERS: ReadonlyMap<string, string> = new Map([
   ['alt', 'else'],
   ['par', 'and'],
@@ -58,9 +60,8 @@ function statementOf(
   isExport: boolean,
 ): Arrow | Note {
   const { event, arrow, side } = line;
-  // Older versions of Mermaid reject an arrow without a text.
-  const needsText = line.paragraphs.length === 0 && (isExport || arrow === undefined);
-  const paragraphs = needsText ? [labelOf(columns, event)] : line.paragraphs;
+  const placeholder = isExport || arrow === undefined ? labelOf(columns, event) : BLANK_LABEL;
+  const paragraphs = line.paragraphs.length > 0 ? line.paragraphs : [placeholder];
   const common = { at: positionOf(axis, event), events: [event], paragraphs };
   if (arrow === undefined) {
     const ends = (line.nodes ?? []).map((node) => laneIndexOf(lanes, node)).filter((each) => each >= 0);

@@ -3,6 +3,7 @@ import { grouped } from '../../base/count';
 import { writeJsonl } from '../../formats/jsonl/write';
 import { MAX_SVG_EVENTS } from '../../formats/svg/options';
 import { sentenceOf, effectOrderOf, panelsOf, recoveriesOf } from '../../trace/lesson';
+import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import type { Steps } from '../../why/steps';
 import type { Run } from '../deck';
@@ -55,9 +56,14 @@ export function embedRun(
     );
   const numbers = Array.from({ length: steps.count }, (_, k) => k + 1);
   const story = numbers.flatMap(steps.eventsOf).filter((event) => event >= from && event <= to);
+  const lastLine = authoredLinesOf(trace)?.at(-1)!.event ?? Infinity;
+  // After the last line of an author's diagram, a note only ends a block.
+  const isDrawn = (event: number): boolean => event <= Math.max(from, lastLine) || trace.kind[event] !== KIND.note;
   // A range that the story omits completely shows all its events, and so does an author's diagram.
   const isStory = !everything && story.length > 0 && authoredLinesOf(trace) === undefined;
-  const all = isStory ? story.sort((a, b) => a - b) : Array.from({ length: to - from + 1 }, (_, k) => from + k);
+  const all = isStory
+    ? story.sort((a, b) => a - b)
+    : Array.from({ length: to - from + 1 }, (_, k) => from + k).filter(isDrawn);
   const events = all.slice(0, MAX_SVG_EVENTS);
   const folds = (isStory ? numbers : []).flatMap((step) => {
     const fold = steps.foldOf(step);

@@ -60,7 +60,7 @@ const sent = (wanted: string) => () =>
 
 test('draws all branches in their frames, below the shapes and boxes of the participants', async () => {
   view = await stage.open({ mermaid: BRANCHES, first: true, query: '&story' });
-  await expect.poll(textsOf('.messages > g')).toEqual(['save', 'rejected', '']);
+  await expect.poll(textsOf('.messages > g')).toEqual(['save', 'rejected', '\u200b']);
   expect(await textsOf('.fragment:has-text("Nightly") > .labelText')()).toEqual(['group']);
   expect(await textsOf('fl-sequence-view .heads text')()).toEqual(['Branch', 'clerk', 'store']);
   expect([await countOf('.heads circle')(), await countOf('.heads .lane-box')()]).toEqual([1, 1]);
@@ -85,3 +85,21 @@ test('derives no causes from all branches, and requests an execution for another
   await view.show('Event list');
   await expect.poll(sent('switchBranches')).toMatchObject([{ event: 0 }]);
 });
+
+test.each(['actor', 'database', 'boundary', 'control', 'entity'])(
+  'the shape %s, its name and the first row do not overlap',
+  async (shape) => {
+    view = await stage.open({
+      mermaid: `@startuml\n${shape} store\nnote over store : idle\nstore -> b\n@enduml`,
+      first: true,
+      query: '&story',
+    });
+    const parts = ['.heads .figure', '.heads .figure ~ text', '.note'];
+    const [figure, name, note] = await Promise.all(
+      parts.map((part) => view.page.locator(`fl-sequence-view ${part}`).boundingBox()),
+    );
+    expect(figure!.height).toBeGreaterThan(12);
+    expect(figure!.y + figure!.height).toBeLessThanOrEqual(name!.y + 2);
+    expect(name!.y + name!.height).toBeLessThanOrEqual(note!.y);
+  },
+);

@@ -133,6 +133,15 @@ export function moveFrame(frame: SVGGElement, box: Box, title: readonly string[]
   setText(frame.querySelector('.loopText')!, title, titleX, box.top + TAB.textTopPx);
 }
 
+/** Groups the parts of a figure, such as an actor. Returns undefined for a shape that encloses its name. */
+export function groupFigure({ head, lifeline, text }: MermaidLane): SVGGElement | undefined {
+  if (lifeline.closest('.participant-participant, .participant-queue, .participant-collections')) return undefined;
+  const figure = element('g', { class: 'figure' }) as SVGGElement;
+  figure.append(...[...head.children].filter((part) => part !== text));
+  head.prepend(figure);
+  return figure;
+}
+
 /** Replaces the keywords of the frames, from top to bottom. */
 export function labelFrames({ frames }: MermaidPicture, labels: readonly string[]): void {
   const texts = frames.map((frame) => frame.querySelector('.labelText')!);

@@ -1,6 +1,7 @@
 /** Completes Mermaid's picture. A run is arranged for the view, and an author's diagram keeps Mermaid's layout. */
 import type { RunRows } from '../../../src/diagram/content/sequence/rows';
 import type { SequenceSigns } from '../../../src/diagram/content/sequence/signs';
+import { withAlignedHeads } from './authored-heads';
 import { drawIconHeads, drawServiceHeads } from './draw-heads';
 import { drawRows } from './draw-rows';
 import { drawSigns } from './draw-signs';
@@ -59,15 +60,6 @@ function arrangeRun(picture: MermaidPicture, signs: SequenceSigns, rows: RunRows
   if (colours === undefined) return { boxes, subtitles: drawIconHeads(picture, rows.heads, signs, plan) };
   drawServiceHeads(picture, rows.heads, colours, plan);
   return { boxes, subtitles: [] };
-}
-
-/** The heads of an author's shapes have different heights, and a name can extend below the start of its lifeline. */
-function withAlignedHeads(picture: MermaidPicture): MermaidPicture {
-  const bottoms = picture.lanes.map(({ head }) => head.getBBox()).map(({ y, height }) => y + height);
-  const lanesTop = Math.max(picture.lanesTop, ...bottoms);
-  for (const [lane, { head }] of picture.lanes.entries())
-    head.setAttribute('transform', `translate(0 ${lanesTop - bottoms[lane]!})`);
-  return { ...picture, lanesTop };
 }
 
 /** The lines without signs only reserve their width. They are deleted, and the picture is cropped above them. */
