@@ -42,9 +42,10 @@ export interface Message extends MessageRef {
 /** A message whose other end has no lane is a note. `name` is its label without the remarks. */
 export type MessageLine = (Arrow | Note) & { readonly name: string; readonly message: Message };
 
-export function messageLines(frame: TextFrame, clockText?: ClockText): MessageLine[] {
+/** A delay is relative to the messages of the `whole` story, so that a label is the same at every step. */
+export function messageLines(frame: TextFrame, whole: TextFrame, clockText?: ClockText): MessageLine[] {
   const { axis, scene } = frame;
-  const delayed = delayedDeliveries(scene, frame.events);
+  const delayed = delayedDeliveries(whole.scene, whole.events);
   const lines: MessageLine[] = [];
   for (const event of frame.events) {
     const fold = axis.foldOf?.(event);

@@ -73,14 +73,14 @@ export function contentOf(
 function entriesOf(frame: TextFrame, isStory: boolean, clockText: ClockText | undefined, whole: TextFrame): Entry[] {
   const range = storyRange(frame.axis);
   const periods = nodesIn(frame).flatMap((node) => wholePeriodsOf(frame.scene, range, node));
-  const messages = messageLines(frame, clockText);
-  const notes = laneNotes(frame, factsOf({ frame, range, periods, messages, isStory, clockText }));
+  const messages = messageLines(frame, whole, clockText);
+  const notes = laneNotes(frame, factsOf({ frame, range, periods, messages, isStory, clockText, whole }));
   const noted = new Set(notes.flatMap(({ statement }) => statement.events));
   return [
     ...messages.map((line) => messageEntry(frame, line, noted)),
     ...notes,
     ...networkNotes(frame),
-    ...(isStory ? waitNotes(frame, periods, whole) : []),
+    ...(isStory ? waitNotes(frame, periods) : []),
     ...barEdges(frame, periods),
     ...partitionEdges(frame),
     ...outageEdges(frame, periods),

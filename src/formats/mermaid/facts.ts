@@ -33,6 +33,8 @@ export const MAX_TEXT_CHARS = 10_000;
 
 export interface FactSources {
   readonly frame: TextFrame;
+  /** The frame of the whole story. What it tells further down has no text while the future is hidden either. */
+  readonly whole: TextFrame;
   readonly range: StripRange;
   readonly periods: readonly WholePeriod[];
   readonly messages: readonly MessageLine[];
@@ -115,12 +117,12 @@ function valueFacts(scene: Scene, values: ValuesByNode): Fact[] {
 }
 
 function eventFacts(sources: FactSources, replaced: ReadonlySet<number>): Fact[] {
-  const { frame, isStory } = sources;
+  const { frame, isStory, whole } = sources;
   const arrowTexts = arrowTextsByEvent(sources);
-  const ringed = ringedEvent(frame);
+  const ringed = ringedEvent(whole);
   return frame.events.flatMap((event) => {
     if (frame.axis.foldOf?.(event) !== undefined) return [];
-    const isOmitted = replaced.has(event) || (isStory && isShownLater(frame, event, ringed));
+    const isOmitted = replaced.has(event) || (isStory && isShownLater(whole, event, ringed));
     const label = isOmitted ? '' : labelOf(frame, event, arrowTexts);
     return withVotes(sources, event, label).map((paragraph) => factAt(sources, event, paragraph));
   });
@@ -174,10 +176,10 @@ function signOf(scene: Scene, event: number): string {
 }
 
 /** Adds the row of ticks of an event to its label. A story has only the last row of a round. */
-function withVotes({ frame, isStory }: FactSources, event: number, label: string): Paragraph[] {
+function withVotes({ frame, isStory, whole }: FactSources, event: number, label: string): Paragraph[] {
   const { scene } = frame;
   const row = quorumRowAt(scene.tracks.of(quorumChanges.id, scene.columns.node[event]!), event);
-  const hasVotes = row !== undefined && !(isStory && isSuperseded(frame, event));
+  const hasVotes = row !== undefined && !(isStory && isSuperseded(whole, event));
   if (hasVotes) return voteParagraphs(frame, event, row, label);
   return label === '' ? [] : [{ text: label }];
 }

@@ -19,11 +19,15 @@ export interface FoldedPart extends PartOfTrace {
 }
 
 /** Up to this many nodes, all have a lane, so that lanes stay in place. With more, only those with an event have one. */
-export const MAX_STEADY_NODES = 12;
+const MAX_STEADY_NODES = 12;
 
-export function frameOf(scene: Scene, requested: readonly number[], part: FoldedPart): TextFrame {
+export function frameOf(
+  scene: Scene,
+  requested: readonly number[],
+  part: FoldedPart,
+  lanes = lanesOf(scene, requested, part),
+): TextFrame {
   const { columns } = scene;
-  const lanes = lanesOf(scene, requested, part);
   const events = requested.filter(
     (i) => laneIndexOf(lanes, columns.node[i]!) >= 0 || isPartitionOrHeal(columns.kind[i]!),
   );

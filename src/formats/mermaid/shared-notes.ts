@@ -29,9 +29,8 @@ export function networkNotes(frame: TextFrame): Entry[] {
   ];
 }
 
-/** `whole` is the frame of the whole story, so that a wait has a note at every later step or at none. */
-export function waitNotes({ axis, scene }: TextFrame, periods: readonly WholePeriod[], whole: TextFrame): Entry[] {
-  const minUs = MIN_WAIT_SHARE * (whole.scene.columns.t[whole.to - 1]! - whole.scene.columns.t[whole.from]!);
+export function waitNotes({ axis, from, scene, to }: TextFrame, periods: readonly WholePeriod[]): Entry[] {
+  const minUs = MIN_WAIT_SHARE * (scene.columns.t[to - 1]! - scene.columns.t[from]!);
   const blocks = periods.map(({ period: { kind }, duration }) => ({ kind, duration }));
   /** The story of a span trace omits only the messages that a loop repeats. Their time is no wait. */
   const followsRepeats = (row: number): boolean => {

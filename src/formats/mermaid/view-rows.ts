@@ -80,11 +80,12 @@ function noteFields(frame: TextFrame, note: Note, previous: Line | undefined, fa
   };
 }
 
-function lookOf({ isResult, lane, sign, wall }: Note): NoteRow['look'] {
+function lookOf({ events, isResult, lane, sign, wall }: Note): NoteRow['look'] {
   if (isResult === true) return 'result';
   if (wall !== undefined) return 'wall';
   if (sign?.is === 'reading') return sign.hasDial ? 'clock' : 'reading';
-  return typeof lane === 'number' ? 'plain' : 'across';
+  if (typeof lane === 'number') return 'plain';
+  return events.length === 0 ? 'wait' : 'network';
 }
 
 /** A count stands at the last delivery before it. A count that is drawn as a note needs no second label. */

@@ -8,13 +8,13 @@ import { MERMAID_MAX_CHARS } from '../../diagram/sequence-layout';
 import { clockTextOf } from './clocks';
 import type { ClockChoice } from './clocks';
 import { contentOf } from './content';
-import { MAX_STEADY_NODES, frameOf } from './frame';
+import { frameOf } from './frame';
 import type { FoldedPart } from './frame';
 import { wallsOf } from './sign-notes';
 import type { Walls } from './sign-notes';
 import { sourceOf } from './source';
 import { isLine } from './statements';
-import type { Arrow, Note, SequenceContent } from './statements';
+import type { Arrow, Note, SequenceContent, Statement } from './statements';
 
 type Line = Arrow | Note;
 
@@ -39,9 +39,9 @@ interface ViewOptions extends FoldedPart {
   readonly viewPx?: number;
 }
 
-/** Returns undefined if the story is too large, or if its lanes depend on the step. */
+/** Returns undefined if the story is too large. */
 export function wholeStoryOf({ scene, events, folds = [] }: WholeRun, options: ViewOptions): WholeStory | undefined {
-  if (options.story !== true || events.length === 0 || scene.columns.nodes.length > MAX_STEADY_NODES) return undefined;
+  if (options.story !== true || events.length === 0) return undefined;
   const frame = frameOf(scene, Array.from(events), { ...options, folds });
   const walls = wallsOf(frame);
   const content = contentOf(frame, true, undefined, options.clock && clockTextOf(frame, options.clock), { walls });
@@ -51,6 +51,36 @@ export function wholeStoryOf({ scene, events, folds = [] }: WholeRun, options: V
     content.statements.flatMap((line) => (line.is === 'note' && line.isSend ? line.events : [])),
   );
   return { frame, content, walls, splitSends };
+}
+
+/** Gives the past the order of the whole story, and omits the notes that a later step would remove. */
+export function alignedWith(whole: WholeStory, past: SequenceContent): SequenceContent {
+  const { indices } = sourceLinesOf(past, whole);
+  const wholeCount = whole.content.statements.filter(isLine).length;
+  const lines = past.statements.filter(isLine);
+  const isInFlight = (line: Line): boolean => line.is === 'arrow' && line.fate === 'unknown';
+  const lastFinished = Math.max(...indices.filter((index, k) => index < wholeCount && !isInFlight(lines[k]!)));
+  const ranked: { readonly statement: Statement; readonly rank: number }[] = [];
+  // The messages in flight below all finished lines keep their order, which reveals nothing about their arrivals.
+  const rankOf = (k: number): number => {
+    if (k < 0) return -1;
+    return indices[k]! >= wholeCount ? rankOf(k - 1) : Math.min(indices[k]!, Math.max(0, lastFinished + 1));
+  };
+  let next = 0;
+  for (const statement of past.statements) {
+    if (isLine(statement)) {
+      // A message of an unfinished loop has no line in the whole story.
+      const hasEnded = statement.is === 'arrow' && !isInFlight(statement);
+      const isKept = indices[next]! < wholeCount || hasEnded || past.ring?.lines.includes(statement);
+      if (isKept === true) ranked.push({ statement, rank: rankOf(next) });
+      next++;
+    } else {
+      // A background opens with the next line. Any other edge follows the previous line.
+      const rank = next === lines.length ? wholeCount : rankOf(statement.is === 'open' ? next : next - 1);
+      ranked.push({ statement, rank });
+    }
+  }
+  return { ...past, statements: ranked.sort((a, b) => a.rank - b.rank).map(({ statement }) => statement) };
 }
 
 /** Returns the lines of the source, and the index of each shown line among them. */
@@ -72,5 +102,6 @@ export function sourceLinesOf(
 /** A key is the same at every step, although the text and the fate of its line may change. */
 function keyOf(line: Line): string {
   if (line.is === 'arrow') return [line.is, line.send, line.from, line.to, line.loop].join();
-  return [line.is, line.lane, line.at, line.isSend, line.isResult, line.sign?.is, line.loop].join();
+  if (line.isResult === true) return `result ${line.loop}`;
+  return [line.is, line.lane, line.at, line.isSend, line.sign?.is, line.loop].join();
 }

@@ -40,16 +40,17 @@ export function drawHighlight(
 ): void {
   for (const box of svg.querySelectorAll('.highlight')) box.remove();
   for (const group of svg.querySelectorAll('.highlighted')) group.classList.remove('highlighted');
+  const aboveTints = svg.querySelector(':scope > :not(.partition, .failed)')!;
   for (const index of highlight) {
     const line = lines[index];
     if (line === undefined) continue;
     const votes = ticks.flatMap(([each, lane]) => (each === index ? (line.ticks?.get(lane) ?? []) : []));
-    svg.prepend(
+    aboveTints.before(
       ...votes.map((tick) => rect('highlight', padded(tick, HIGHLIGHT_PAD_PX.x), TICK_PX + HIGHLIGHT_PAD_PX.x)),
     );
     if (votes.length > 0) continue;
     line.group.classList.add('highlighted');
-    svg.prepend(
+    aboveTints.before(
       rect('highlight', padded(line, HIGHLIGHT_PAD_PX.x, HIGHLIGHT_PAD_PX[line.isNote ? 'note' : 'arrow']), RADIUS_PX),
     );
   }

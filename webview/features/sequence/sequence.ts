@@ -42,6 +42,8 @@ type Loaded = Requests['sequence']['result'] & {
 /** Mermaid needs about 2 ms for each line, so more events than this are drawn in windows. */
 const MAX_STORY_EVENTS = 2_000;
 const WINDOW_EVENTS = 300;
+/** Max length of a story that is laid out as a whole while its future is hidden. */
+const MAX_STEADY_EVENTS = 500;
 /** A window moves by this many events, so that most steps only move the highlight. */
 const STRIDE = 100;
 const NO_OUTAGES: Loaded['outages'] = [];
@@ -259,7 +261,7 @@ function showsEnding(store: Store): boolean {
 /** Returns all visible events, unless there are too many to lay them out at each step. */
 function shortStoryOf({ run, visible: { rows } }: Store): Int32Array | undefined {
   const length = rowCount(rows, run!.columns.length);
-  return length > WINDOW_EVENTS ? undefined : Int32Array.from({ length }, (_, row) => eventOfRow(rows, row));
+  return length > MAX_STEADY_EVENTS ? undefined : Int32Array.from({ length }, (_, row) => eventOfRow(rows, row));
 }
 
 /** Returns the visible events to draw, among those before `end`. */

@@ -70,13 +70,13 @@ export const signStyles = css`
   }
   .failed,
   .partition {
-    fill: color-mix(in srgb, var(--work) 13%, transparent);
+    fill: color-mix(in srgb, var(--work) 9%, transparent);
     stroke: var(--vscode-contrastBorder, none);
   }
   .failed {
     fill: color-mix(in srgb, var(--lost) 20%, transparent);
   }
-  [data-look='across'] .note {
+  [data-look='wait'] .note {
     fill: color-mix(in srgb, var(--ink) 6%, var(--ground));
     stroke: var(--vscode-contrastBorder, none);
   }
@@ -111,7 +111,7 @@ export const signStyles = css`
     --hue: var(--quiet);
   }
   .vote-band {
-    stroke: color-mix(in srgb, var(--hue) 28%, transparent);
+    stroke: color-mix(in srgb, var(--arrow) 28%, transparent);
     stroke-width: 7;
   }
   .tick {
@@ -119,7 +119,7 @@ export const signStyles = css`
     stroke-linecap: round;
   }
   .tick.granted {
-    fill: var(--hue);
+    fill: var(--arrow);
   }
   .tick.refused {
     stroke: var(--bad);

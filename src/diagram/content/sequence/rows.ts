@@ -52,7 +52,7 @@ export interface ArrowRow extends RowBase {
 
 export interface NoteRow extends RowBase {
   readonly is: 'note';
-  readonly look: 'plain' | 'result' | 'reading' | 'clock' | 'wall' | 'across';
+  readonly look: 'plain' | 'result' | 'reading' | 'clock' | 'wall' | 'network' | 'wait';
   /** A lane, or the position of a wall. */
   readonly position: number;
   /** The positions of the adjacent lanes or walls. The edges of the picture are -1 and the number of lanes. */

@@ -3,7 +3,7 @@
  * A label can extend into the free space beside earlier rows.
  */
 import { TAB } from '../mermaid-svg';
-import { centreY, padded, unionOf } from './metrics';
+import { LINE_PX, centreY, padded, unionOf } from './metrics';
 import type { Box, Fonts, WrappedText } from './metrics';
 import type { Shape } from './row-shapes';
 
@@ -16,6 +16,12 @@ const CELL_PX = 3;
 const STAGGER_PX = 2;
 /** Half the height of an arrowhead, with a margin. */
 const ARROW_CLEARANCE_PX = 5;
+/** The max gap above the label of a result, and between a clock reading and its note. */
+const ATTACHED_GAP_PX = 5;
+/** With a smaller gap, a note can stand beside the label of the next arrow. */
+const WIDE_GAP_PX = 8;
+/** Only this many previous rows can be level with a label. */
+const NEARBY_ROWS = 3;
 
 export interface Packing {
   readonly top: number;
@@ -44,9 +50,10 @@ export function packRows(shapes: readonly Shape[], { fixedYs, fonts, gapPx, top,
     const parts = [...shape.parts, ...ringParts(shape, ring), ...frameParts(shapes, k, widthPx, fonts)];
     const fixedY = fixedYs?.[k];
     // A fixed row gives up its gap to a provisional row above it, instead of moving.
-    const ownGapPx = fixedY === undefined ? gapPx : 0;
+    const ownGapPx = fixedY === undefined ? gapAbove(shape, shapes[k - 1], gapPx) : 0;
     let y = isBeside ? ys[k - 1]! - centreY(body) : orderY + ownGapPx - STAGGER_PX - body.top;
     for (const part of parts) for (const taken of cellsOf(part)) y = Math.max(y, taken + ownGapPx - part.top);
+    if (fixedY === undefined) y = Math.max(y, clearOfLabel(shapes, ys, gapPx));
     y = Math.max(Math.ceil(y), fixedY ?? y);
     for (const part of parts) {
       const cells = cellsOf(part);
@@ -57,6 +64,27 @@ export function packRows(shapes: readonly Shape[], { fixedYs, fonts, gapPx, top,
     ys.push(y);
   }
   return { ys, bottom };
+}
+
+function gapAbove({ row }: Shape, previous: Shape | undefined, gapPx: number): number {
+  if (row.is === 'arrow') return gapPx;
+  const above = previous?.row;
+  const hasClock = above?.is === 'note' && above.position === row.position && [above.look, row.look].includes('clock');
+  return hasClock || row.look === 'result' ? Math.min(gapPx, ATTACHED_GAP_PX) : gapPx;
+}
+
+/** Returns the min y of the next arrow at which no earlier arrow runs beside its label, and so through its highlight. */
+function clearOfLabel(shapes: readonly Shape[], ys: readonly number[], gapPx: number): number {
+  const { body, row } = shapes[ys.length]!;
+  let y = -Infinity;
+  if (row.is === 'note') return y;
+  for (let k = Math.max(0, ys.length - NEARBY_ROWS); k < ys.length; k++) {
+    const other = shapes[k]!;
+    const isAbove = other.body.left < body.right && body.left < other.body.right;
+    if (isAbove && (other.row.is === 'arrow' || gapPx >= WIDE_GAP_PX))
+      y = Math.max(y, ys[k]! + other.body.bottom + LINE_PX + gapPx / 2);
+  }
+  return y;
 }
 
 /** The ring of a single note lies on its border, and needs no space. */

@@ -73,10 +73,9 @@ export function planRows({ heads, isOpenEnded, shown, whole }: RunRows, viewport
   return { lanes, fonts, viewBottom, shapes: past, ys: packed.ys, bottom: packed.bottom + tailPx };
 }
 
-/** A message in flight has its final row only if that is the next one. A distant row would reveal its delay. */
+/** The last messages in flight have their final rows only if those are next. A distant row would reveal a delay. */
 function fixedYsOf(shown: readonly Row[], wholeYs: readonly number[]): (number | undefined)[] {
-  return shown.map((row, k) => {
-    const isProvisional = row.is === 'arrow' && row.end === 'envelope' && row.line !== (shown[k - 1]?.line ?? -1) + 1;
-    return isProvisional ? undefined : wholeYs[row.line];
-  });
+  let fixedCount = shown.findLastIndex((row) => row.is === 'note' || row.end !== 'envelope') + 1;
+  while (shown[fixedCount]?.line === (shown[fixedCount - 1]?.line ?? -1) + 1) fixedCount++;
+  return shown.slice(0, fixedCount).map(({ line }) => wholeYs[line]);
 }

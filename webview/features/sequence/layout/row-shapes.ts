@@ -5,7 +5,7 @@ import { ARC } from '../mermaid-svg';
 import { LINE_PX, boxAt, centreX, centreY, padded, unionOf } from './metrics';
 import type { Box, Fonts, WrappedText } from './metrics';
 import type { Lanes } from './spread-lanes';
-import { DIAL_PX, REMARK_GAP_PX, SHORTFALL_PX, shortfallOf, textSpaceOf } from './text-space';
+import { DIAL_PX, REMARK_GAP_PX, SHORTFALL_PX, isAcrossLanes, shortfallOf, textSpaceOf } from './text-space';
 
 const OVERLAP_LABEL = 'in both quorums';
 /** The distance from a lane to the bracket that joins two of its ticks. */
@@ -46,7 +46,7 @@ interface Label extends Box {
 export function shapeOf(row: Row, lanes: Lanes, fonts: Fonts): Shape {
   const { font, from, leftPx, padPx, rightPx, to } = textSpaceOf(row, lanes.count, fonts);
   const [left, right] = [lanes.xOf(from) + leftPx, lanes.xOf(to) - rightPx];
-  const isAcross = row.is === 'arrow' || row.look === 'across';
+  const isAcross = row.is === 'arrow' || isAcrossLanes(row.look);
   const text = fonts[font].wrap(
     row.paragraphs,
     Math.min(right - left - padPx, MAX_LINE_PX[isAcross ? 'arrow' : 'note']),
@@ -55,7 +55,7 @@ export function shapeOf(row: Row, lanes: Lanes, fonts: Fonts): Shape {
   const widthPx = Math.max(text.widthPx + padPx, 2 * MIN_COVER_PX);
   const x = clamp(lanes.xOf(row.is === 'arrow' ? row.from : row.position), left + widthPx / 2, right - widthPx / 2);
   if (row.is === 'arrow') return arcShape(row, labelAt(text, x, -END_PX.head - text.heightPx), lanes, fonts);
-  if (row.look !== 'across') return noteShape(row, text, x, widthPx, lanes, fonts);
+  if (!isAcross) return noteShape(row, text, x, widthPx, lanes, fonts);
   const [first, last] = [lanes.xOf(0), lanes.xOf(lanes.count - 1)];
   const fullPx = Math.max(widthPx, last - first + 2 * MIN_COVER_PX);
   return noteShape(row, text, clamp((first + last) / 2, fullPx / 2, lanes.widthPx - fullPx / 2), fullPx, lanes, fonts);
@@ -95,7 +95,7 @@ function arrowShape(row: ArrowRow, wrapped: WrappedText, lanes: Lanes, fonts: Fo
     text,
     remark,
     parts,
-    box: unionOf([text, line, end]),
+    box: unionOf(row.isRinged ? parts : [text, line, end]),
     body: padded(line, 0, END_PX.head - 1),
     point: { x, y: 0 },
   };

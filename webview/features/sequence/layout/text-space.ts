@@ -9,7 +9,7 @@ export const SHORTFALL_PX = 22;
 export const WALL_GAP_PX = 8;
 /** The distance from the end of an arrow to its remark. */
 export const REMARK_GAP_PX = 10;
-const LABEL_MARGIN_PX = 8;
+const LABEL_MARGIN_PX = 10;
 /** The min distance from a note to what bounds it. */
 const CLEARANCE_PX = { edge: 4, lane: 9, tick: 15, share: 28 };
 
@@ -26,6 +26,10 @@ export interface TextSpace {
 
 export function textSpaceOf(row: Row, laneCount: number, fonts: Fonts): TextSpace {
   return row.is === 'arrow' ? labelSpace(row, fonts) : noteSpace(row, laneCount);
+}
+
+export function isAcrossLanes(look: NoteRow['look']): boolean {
+  return look === 'network' || look === 'wait';
 }
 
 /** Returns the min distance from the end of an arrow to its wall or its receiver. */
@@ -55,6 +59,6 @@ function noteSpace({ bounds: [from, to], look, votes }: NoteRow, laneCount: numb
     leftPx: clearanceAt(from),
     rightPx: clearanceAt(to),
     padPx: 2 * NOTE_PAD_PX + (look === 'clock' ? DIAL_PX : 0),
-    font: look === 'plain' || look === 'across' ? 'regular' : 'bold',
+    font: look === 'plain' || isAcrossLanes(look) ? 'regular' : 'bold',
   };
 }
