@@ -1,9 +1,12 @@
 /** Aligns the heads of an author's diagram. Mermaid sizes its figures for larger heads, so they would cover the names. */
-import { groupFigure } from './mermaid-svg';
+import { SEQUENCE_LAYOUT } from '../../../src/diagram/sequence-layout';
+import { groupFigure, laneX } from './mermaid-svg';
 import type { MermaidPicture } from './mermaid-svg';
 
 const ROW_GAP_PX = 5;
 const MAX_FIGURE_PX = 40;
+/** A figure stays within the width of a plain head. */
+const MAX_REACH_PX = SEQUENCE_LAYOUT.width / 2;
 
 export function withAlignedHeads(picture: MermaidPicture): MermaidPicture {
   const { lanes, lines, frames } = picture;
@@ -19,14 +22,20 @@ export function withAlignedHeads(picture: MermaidPicture): MermaidPicture {
     placeAbove(figure === undefined ? head : text, lanesTop);
     if (figure === undefined) continue;
     const nameTop = lanesTop - text.getBBox().height;
-    placeAbove(figure, nameTop, Math.min(MAX_FIGURE_PX, nameTop - headsTop));
+    fitFigure(figure, laneX(lanes[lane]!), nameTop, Math.min(MAX_FIGURE_PX, nameTop - headsTop));
   }
   return { ...picture, lanesTop };
 }
 
-/** Moves a part so that it ends at `bottom`, and shrinks it around its centre line. */
-function placeAbove(part: SVGGraphicsElement, bottom: number, maxHeight = Infinity): void {
-  const { x, y, width, height } = part.getBBox();
-  const [centre, scale] = [x + width / 2, Math.min(1, maxHeight / height)];
-  part.setAttribute('transform', `translate(${centre} ${bottom}) scale(${scale}) translate(${-centre} ${-y - height})`);
+function placeAbove(part: SVGGraphicsElement, bottom: number): void {
+  const { y, height } = part.getBBox();
+  part.setAttribute('transform', `translate(0 ${bottom - y - height})`);
+}
+
+/** Shrinks a figure around its lifeline at `centre`, and ends it at `bottom`. */
+function fitFigure(figure: SVGGElement, centre: number, bottom: number, maxHeight: number): void {
+  const { x, y, height } = figure.getBBox();
+  const scale = Math.min(1, maxHeight / height, MAX_REACH_PX / (centre - x));
+  const transform = `translate(${centre} ${bottom}) scale(${scale}) translate(${-centre} ${-y - height})`;
+  figure.setAttribute('transform', transform);
 }
