@@ -22,7 +22,7 @@ const BARS_PX = 190;
 const ROW_PX_PER_LANE = 6.5;
 
 export function createEnlargement(store: Store, elements: readonly HTMLElement[]): Part {
-  let measured: { readonly run: Run; readonly needed: Size } | undefined;
+  let measured: { readonly run: Run; readonly needed: Size; sequencePx?: number } | undefined;
   let appliedZoom = 1;
   // Reading the size of the window forces a layout, and `render` runs at every step.
   let available = windowSize();
@@ -30,14 +30,27 @@ export function createEnlargement(store: Store, elements: readonly HTMLElement[]
     available = windowSize();
     render();
   });
+  addEventListener('sequence-arranged', (event) => {
+    if (neededSize() === undefined || measured === undefined || measured.run !== store.run) return;
+    const { excessPx } = (event as CustomEvent<{ readonly excessPx: number }>).detail;
+    // Only the first measurement counts, because the zoom changes the width, and so the next measurement.
+    measured.sequencePx ??= available.heightPx / appliedZoom + excessPx;
+    requestAnimationFrame(render);
+  });
   return { render };
 
   function render(): void {
     const needed = supportsZoom() ? neededSize() : undefined;
-    const zoom = needed === undefined ? 1 : zoomFor(needed, available);
+    const zoom = needed === undefined ? 1 : zoomFor(withSequence(needed), available);
     if (zoom === appliedZoom) return;
     appliedZoom = zoom;
     for (const { style } of elements) style.zoom = String(zoom);
+  }
+
+  /** A sequence diagram has a row for each message and note, so it can need a higher window. */
+  function withSequence({ widthPx, heightPx }: Size): Size {
+    const sequencePx = store.view.tab === 'sequence' ? (measured?.sequencePx ?? 0) : 0;
+    return { widthPx, heightPx: Math.max(heightPx, sequencePx) };
   }
 
   /** Returns undefined unless the view shows the story of one simulation. */

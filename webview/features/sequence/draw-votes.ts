@@ -10,13 +10,21 @@ import { element, glyphAt, named, rect, textAt } from './svg-elements';
 
 const BRACKET_END_PX = 6;
 
-/** Returns the box of each tick, by its lane. */
-export function drawVotes(picture: MermaidPicture, row: NoteRow, plan: Plan, k: number): Map<number, Box> | undefined {
+/** Returns the box of each tick, by its lane. The band passes one of the `walls` only for a vote that has arrived. */
+export function drawVotes(
+  picture: MermaidPicture,
+  row: NoteRow,
+  plan: Plan,
+  k: number,
+  walls: readonly number[],
+): Map<number, Box> | undefined {
   if (row.votes === undefined) return undefined;
   const { colour, isLate, name, ticks } = row.votes;
   const y = ticksY(plan, k);
   const boxes = new Map(ticks.map(({ lane, share }) => [lane, tickBox(plan.lanes.xOf(lane), y, share, plan.fonts)]));
-  const xs = [row.position, ...boxes.keys()].map((lane) => plan.lanes.xOf(lane));
+  const isBehindWall = (lane: number): boolean => walls.some((wall) => lane < wall !== row.position < wall);
+  const joined = ticks.filter(({ lane, vote }) => vote !== 'missing' || !isBehindWall(lane));
+  const xs = [row.position, ...joined.map(({ lane }) => lane)].map((lane) => plan.lanes.xOf(lane));
   const group = named(
     element('g', { class: isLate ? 'votes late' : 'votes', 'data-colour': colour || 'client-0' }),
     name,

@@ -23,6 +23,8 @@ export interface Picture extends MermaidPicture {
   readonly subtitles: readonly Subtitle[];
   /** The height of the sticky heads. */
   readonly headsPx: number;
+  /** As in the plan of a run. */
+  readonly excessPx?: number;
 }
 
 export interface PictureOptions {
@@ -34,7 +36,7 @@ export interface PictureOptions {
   readonly fonts: Fonts;
 }
 
-type Content = Pick<Picture, 'boxes' | 'subtitles'>;
+type Content = Pick<Picture, 'boxes' | 'subtitles' | 'excessPx'>;
 
 /** `svg` must be in the document. */
 export function completePicture(svg: SVGSVGElement, options: PictureOptions): Picture {
@@ -57,7 +59,8 @@ function arrangeRun(picture: MermaidPicture, signs: SequenceSigns, rows: RunRows
   setSize(picture.svg, 0, plan.lanes.widthPx, bottom);
   for (const [index, lane] of picture.lanes.entries()) moveLifeline(lane, plan.lanes.xOf(index), bottom);
   const boxes = drawRows(picture, rows, plan);
-  if (colours === undefined) return { boxes, subtitles: drawIconHeads(picture, rows.heads, signs, plan) };
+  if (colours === undefined)
+    return { boxes, excessPx: plan.excessPx, subtitles: drawIconHeads(picture, rows.heads, signs, plan) };
   drawServiceHeads(picture, rows.heads, colours, plan);
   return { boxes, subtitles: [] };
 }

@@ -16,7 +16,8 @@
  * - `active`: whether the view is visible; Mermaid loads and runs only then
  * - `problem`: why there is no source, or ''
  *
- * Events: `sequence-drawn` {ms} after a new diagram is on screen; `sequence-resized` {widthPx}
+ * Events: `sequence-drawn` {ms} after a new diagram is on screen; `sequence-resized` {widthPx};
+ * `sequence-arranged` {excessPx} with the height that the tightest spacing still lacks
  *
  * The old diagram stays until the new one is ready, and of the sources set meanwhile only the last is drawn. Mermaid
  * runs only for a new source. Other signs or another size arrange a copy of its picture.
@@ -182,6 +183,9 @@ export class SequenceView extends LitElement {
     if (isNew || changed.has('outages')) drawOutages(picture, this.outages);
     if (isNew || changed.has('noted')) this.#drawBadges(picture);
     if (isNew) this.#stickHeads();
+    const { excessPx } = picture;
+    if (excessPx !== undefined && (isNew || changed.has('signs')))
+      this.dispatchEvent(new CustomEvent('sequence-arranged', { detail: { excessPx }, bubbles: true }));
   }
 
   protected override render(): TemplateResult {

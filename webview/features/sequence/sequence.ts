@@ -82,6 +82,7 @@ export function createSequence(
         .active=${active}
         .problem=${problem}
         @sequence-resized=${resize}
+        @sequence-arranged=${stopIfOutdated}
         @click=${select}
         @pointerover=${prefetchMenu}
         @pointerdown=${prefetchMenu}
@@ -109,6 +110,11 @@ export function createSequence(
   function resize({ detail }: CustomEvent<{ readonly widthPx: number }>): void {
     viewPx = detail.widthPx;
     onChange();
+  }
+
+  /** The picture of the previous run stays until the next one is loaded. Its height must not limit the zoom. */
+  function stopIfOutdated(event: Event): void {
+    if (loaded?.run !== store.run || isLoading) event.stopPropagation();
   }
 
   /** Sends one request at a time. Changes made meanwhile are coalesced into the next request. */

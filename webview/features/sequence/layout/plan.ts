@@ -43,6 +43,8 @@ export interface Plan extends PackedRows {
   readonly fonts: Fonts;
   /** The y of the view's lower edge, which the lifelines reach. */
   readonly viewBottom: number;
+  /** By how much the whole story exceeds the view at the tightest spacing. Negative if it fits. */
+  readonly excessPx: number;
 }
 
 export function planRows({ heads, isOpenEnded, shown, whole }: RunRows, viewport: Viewport, fonts: Fonts): Plan {
@@ -58,19 +60,21 @@ export function planRows({ heads, isOpenEnded, shown, whole }: RunRows, viewport
   const scrollbarPx = scale === MIN_SCALE ? SCROLLBAR_PX : 0;
   const viewBottom = Math.floor(viewport.top + (viewport.heightPx - scrollbarPx) / scale);
   const fits = (spacing: Spacing): boolean => pack(spacing).bottom + TAIL_PX <= viewBottom;
-  const canFit = !isOpenEnded && rows.length <= MAX_FITTED_ROWS && fits(SPACINGS.at(-1)!);
+  const isShort = !isOpenEnded && rows.length <= MAX_FITTED_ROWS;
+  const excessPx = isShort ? pack(SPACINGS.at(-1)!).bottom + TAIL_PX - viewBottom : Infinity;
+  const canFit = excessPx <= 0;
   const spacing = canFit ? SPACINGS.find(fits)! : SCROLLING;
   const shapes = spacing.putsBeside ? beside : centred;
   const { ys, bottom } = pack(spacing);
   const tailPx = canFit ? TAIL_PX : 3 * TAIL_PX;
-  if (whole === undefined) return { lanes, fonts, viewBottom, shapes, ys, bottom: bottom + tailPx };
+  if (whole === undefined) return { lanes, fonts, viewBottom, excessPx, shapes, ys, bottom: bottom + tailPx };
 
   const past = shown.map((row, k) => {
     const shape = shapeOf(row, lanes, fonts);
     return (shapes[row.line]?.isBeside === true ? besideShapeOf(shape, shown[k - 1], lanes) : undefined) ?? shape;
   });
   const packed = packRows(past, { ...packing, gapPx: spacing.gapPx, fixedYs: fixedYsOf(shown, ys) });
-  return { lanes, fonts, viewBottom, shapes: past, ys: packed.ys, bottom: packed.bottom + tailPx };
+  return { lanes, fonts, viewBottom, excessPx, shapes: past, ys: packed.ys, bottom: packed.bottom + tailPx };
 }
 
 /** The last messages in flight have their final rows only if those are next. A distant row would reveal a delay. */
