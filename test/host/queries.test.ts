@@ -90,7 +90,8 @@ describe('run queries', () => {
     expect(drawn).toHaveLength(lines.length);
     expect(drawn[lines.findIndex(([event]) => event === lost)]).toContain('-x');
     const question = await request(lost);
-    expect(question.signs!.inFlight).toEqual([question.lines.length - 1]);
+    const inFlight = question.signs!.rows!.shown.filter((row) => row.is === 'arrow' && row.end === 'envelope');
+    expect(inFlight).toMatchObject([{ line: question.lines.length - 1 }]);
     expect(question.source).not.toMatch(/-x|lost|rect/);
   });
 });

@@ -61,7 +61,7 @@ export function contentOf(
     return withEffectOrder(frame, walls === undefined ? sorted : withSigns(frame, sorted, walls));
   };
   const statements = authoredStatements(frame, notes !== undefined) ?? derivedStatements();
-  const ring = ringOf(frame, statements);
+  const ring = ringOf(frame, statements, walls !== undefined);
   if (notes === undefined) {
     const declarations = authoredDeclarations(frame, heads);
     return withResultLabel(frame, { title: '', heads, declarations, statements, ring });
@@ -94,14 +94,20 @@ function runFactsOf({ lanes, scene }: TextFrame): RunFacts {
   };
 }
 
-function ringOf(frame: TextFrame, statements: readonly Statement[]): SequenceContent['ring'] {
+function ringOf(frame: TextFrame, statements: readonly Statement[], isOneBox: boolean): SequenceContent['ring'] {
   const event = ringedEvent(frame);
-  const showing = linesShowing(frame, statements.filter(isLine), event);
+  const all = statements.filter(isLine);
+  const showing = linesShowing(frame, all, event);
   // A clock reading has the events of the note beside it.
   const results = showing.filter(
     (line) => line.is === 'arrow' || line.sign?.is !== 'reading' || line.sign.event === event,
   );
   const lines = results.length > 0 ? results : showing;
   if (lines.length === 0) return undefined;
-  return { lines, look: lookOfSentence(shownSentence(frame.scene)!) };
+  // One box around distant lines would cross the lines between them.
+  const isAdjacent = all.indexOf(lines.at(-1)!) - all.indexOf(lines[0]!) < showing.length;
+  return {
+    lines: isOneBox && !isAdjacent ? lines.slice(-1) : lines,
+    look: lookOfSentence(shownSentence(frame.scene)!),
+  };
 }

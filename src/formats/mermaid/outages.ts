@@ -73,7 +73,7 @@ function outageOf(statement: Statement): Outage | undefined {
   return statement.band.look === 'partition' ? undefined : statement.band;
 }
 
-function endsOutage(statement: Statement): boolean {
+export function endsOutage(statement: Statement): boolean {
   return statement.is === 'close' && outageOf(statement)?.isOngoing === false;
 }
 

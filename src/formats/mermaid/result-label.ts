@@ -2,6 +2,7 @@
 import { resultText } from '../../diagram/content/result-text';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { SENTENCE_SIGNS } from './margin-notes';
+import { endsOutage } from './outages';
 import type { Note, SequenceContent } from './statements';
 
 export function withResultLabel({ scene }: TextFrame, content: SequenceContent): SequenceContent {
@@ -20,9 +21,12 @@ export function withResultLabel({ scene }: TextFrame, content: SequenceContent):
     partitions: last.partitions ?? [],
     ...(last.loop !== undefined && { loop: last.loop }),
   };
+  let index = statements.indexOf(last) + 1;
+  // The label must not extend an outage that ends with its line.
+  while (index < statements.length && endsOutage(statements[index]!)) index++;
   return {
     ...content,
-    statements: statements.toSpliced(statements.indexOf(last) + 1, 0, label),
+    statements: statements.toSpliced(index, 0, label),
     ring: { ...ring, lines: [...ring.lines, label] },
   };
 }

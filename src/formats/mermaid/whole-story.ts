@@ -53,8 +53,24 @@ export function wholeStoryOf({ scene, events, folds = [] }: WholeRun, options: V
   return { frame, content, walls, splitSends };
 }
 
-/** Gives the past the order of the whole story, and omits the notes that a later step would remove. */
 export function alignedWith(whole: WholeStory, past: SequenceContent): SequenceContent {
+  return inOrderOf(whole, withRingOf(whole, past));
+}
+
+/** By itself, the past could ring another line of the same mark, such as a response that is still in flight. */
+function withRingOf(whole: WholeStory, past: SequenceContent): SequenceContent {
+  const { ring } = whole.content;
+  if (past.ring === undefined || ring === undefined) return past;
+  const isLabel = (statement: Statement): boolean => statement.is === 'note' && statement.isResult === true;
+  const statements = past.statements.map((each) => (isLabel(each) ? (ring.lines.find(isLabel) ?? each) : each));
+  const { indices, lines: sourceLines } = sourceLinesOf(past, whole);
+  const shown = statements.filter(isLine);
+  const lines = ring.lines.flatMap((line) => shown[indices.indexOf(sourceLines.indexOf(line))] ?? []);
+  return lines.every(isLabel) ? past : { ...past, statements, ring: { ...ring, lines } };
+}
+
+/** Gives the past the order of the whole story, and omits the notes that a later step would remove. */
+function inOrderOf(whole: WholeStory, past: SequenceContent): SequenceContent {
   const { indices } = sourceLinesOf(past, whole);
   const wholeCount = whole.content.statements.filter(isLine).length;
   const lines = past.statements.filter(isLine);

@@ -116,7 +116,7 @@ test('a first visit keeps its lanes and colours, and has no line of the future',
 test('highlights the cause at an ending, and a clicked message', async () => {
   await openEnding('reply-lost');
   await showSequence();
-  expect(await textOf(inSequence('.highlighted'))).toContain('(lost)');
+  expect(await textOf(inSequence('.highlighted text'))).toContain('Reply charged lost');
   const request = inSequence('.messageText').first();
   await request.click();
   await drawn();

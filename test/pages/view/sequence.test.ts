@@ -19,7 +19,7 @@ test('selects a line by a click, and steps without rendering again', async () =>
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&story' });
   const { page } = view;
   await view.show('Sequence diagram');
-  const lost = page.locator('.messageText', { hasText: '(lost)' });
+  const lost = page.locator('fl-sequence-view .message:has(.cross) .messageText');
   await lost.click();
   await expect.poll(() => view.announced()).toMatch(/lost/);
   const event = await view.step();
@@ -43,7 +43,7 @@ test('ends at an open question, and has the rest after the answer', async () => 
   await stepToQuestion(view);
   await view.show('Sequence diagram');
   const question = (await pictureText())!;
-  expect(question).toContain('(lost)');
+  expect(question).toContain('lost');
   expect(await page.locator('fl-sequence-view .decisive, .sentence-bar:visible').count()).toBe(0);
   await card.getByRole('button').first().click();
   await page.getByRole('group', { name: 'Answer' }).waitFor();
@@ -66,7 +66,7 @@ test('marks the line of a reader’s note, and opens the note on a click', async
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&story' });
   const { page } = view;
   await view.show('Sequence diagram');
-  await page.locator('.messageText', { hasText: '(lost)' }).click();
+  await page.locator('fl-sequence-view .message:has(.cross) .messageText').click();
   await expect.poll(() => view.announced()).toMatch(/lost/);
   const event = await view.step();
   await page.keyboard.press('End');

@@ -172,7 +172,7 @@ test.each([
   expect(await hasOwnColour('.span-error .codicon')).toBe(isRed);
   await press('i');
   await page.locator('fl-sequence-view text', { hasText: '✕ failed' }).first().waitFor();
-  expect((await page.locator('fl-sequence-view rect[fill^="rgba(229"]').count()) > 0).toBe(isRed);
+  expect((await page.locator('fl-sequence-view rect.failed').count()) > 0).toBe(isRed);
 });
 
 test('a search selects a callee without a client span, and does not mark its caller', async () => {

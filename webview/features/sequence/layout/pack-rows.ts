@@ -75,14 +75,14 @@ function gapAbove({ row }: Shape, previous: Shape | undefined, gapPx: number): n
 
 /** Returns the min y of the next arrow at which no earlier arrow runs beside its label, and so through its highlight. */
 function clearOfLabel(shapes: readonly Shape[], ys: readonly number[], gapPx: number): number {
-  const { body, row } = shapes[ys.length]!;
+  const { body, row, text } = shapes[ys.length]!;
   let y = -Infinity;
   if (row.is === 'note') return y;
   for (let k = Math.max(0, ys.length - NEARBY_ROWS); k < ys.length; k++) {
     const other = shapes[k]!;
     const isAbove = other.body.left < body.right && body.left < other.body.right;
     if (isAbove && (other.row.is === 'arrow' || gapPx >= WIDE_GAP_PX))
-      y = Math.max(y, ys[k]! + other.body.bottom + LINE_PX + gapPx / 2);
+      y = Math.max(y, ys[k]! + other.body.bottom + text.lines.length * LINE_PX + gapPx / 2);
   }
   return y;
 }

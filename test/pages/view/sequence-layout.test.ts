@@ -1,0 +1,164 @@
+// @module-tag slow
+/** The places of the rows and the signs of a sequence diagram. The oracle is the geometry that the browser reports. */
+import type { Locator } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { LESSONS, lessonTextOf } from '../../../src/notes/course/lessons';
+import { IS_FULL } from '../../sampling';
+import { traceOfSteps } from '../../trace/traces';
+import type { Step } from '../../trace/traces';
+import { hostedRun, showBundled } from '../bundled-run';
+import { sharedStage } from '../harness';
+import type { Stage, View } from '../harness';
+import { readSequence, sequenceSettled } from '../sequence-reader';
+
+const SHORT = ['last-write-loses', 'quorum-majority', 'split-brain', 'isolation-write-skew'];
+const LESSON_IDS = IS_FULL ? [...LESSONS.keys()].filter((id) => lessonTextOf(id) !== undefined) : SHORT;
+const SMALL = { width: 924, height: 595 };
+
+let stage: Stage;
+let view: View;
+beforeAll(async () => {
+  stage = await sharedStage();
+});
+afterEach(() => view?.close());
+afterAll(() => stage?.close());
+
+const inSequence = (selector: string): Locator => view.page.locator('fl-sequence-view').locator(selector);
+
+test.for(LESSON_IDS)('%s has one picture for all stops, in which nothing overlaps', async (id) => {
+  const stops = [await open(id, { asks: true })];
+  while (await view.page.evaluate(pressNext)) stops.push(await read());
+  const ending = stops.at(-1)!;
+  const finalYs = new Map(ending.rows.map((row) => [row.id, row.y]));
+  expect(stops.length).toBeGreaterThan(3);
+  for (const [k, { rows, ...stop }] of stops.entries()) {
+    const moved = rows.filter((row) => !row.isInFlight && row.y !== finalYs.get(row.id));
+    const { laneXs, renderId } = ending;
+    expect
+      .soft({ ...stop, moved }, `stop ${k}`)
+      .toMatchObject({ overlaps: [], clipped: [], moved: [], laneXs, renderId });
+  }
+  if (SHORT.includes(id)) expect(ending).toMatchObject({ overflowPx: 0, hidesCause: false });
+  expect(await view.errors()).toEqual([]);
+});
+
+test('a lost reply ends in a cross before its receiver', async () => {
+  await open('reply-lost');
+  const [alice, shop] = await centresOf('.actor-line');
+  const [cross] = await centresOf('.cross');
+  expect(cross).toBeGreaterThan(alice! + 20);
+  expect(cross).toBeLessThan(shop! - 20);
+  expect(await inSequence('.message:has(.cross) .arrowhead').count()).toBe(0);
+});
+
+test('each clock reading has a dial, and its own highlight', async () => {
+  await open('last-write-loses');
+  expect(await inSequence('.highlighted:has(.dial)').allTextContents()).toEqual(['clock 22 ms', 'clock 12 ms']);
+  expect(await inSequence('.highlighted').count()).toBe(2);
+});
+
+test('a wall stands between the sides, below its name, and stops their messages', async () => {
+  await open('split-brain');
+  const [, db1, db2] = await centresOf('.actor-line');
+  const [wall] = await centresOf('.wall');
+  expect(wall).toBeGreaterThan(db1!);
+  expect(wall).toBeLessThan(db2!);
+  expect((await centresOf('.cross')).map((x) => x > wall! && x < wall! + 12)).toEqual([true, true]);
+  const [line, name] = await Promise.all(['.wall', '[data-look=wall]'].map((each) => inSequence(each).boundingBox()));
+  expect(line!.y).toBeGreaterThan(name!.y);
+  expect(await inSequence('.wall').getAttribute('aria-label')).toContain('alice, db-1 | bob, db-2, monitor');
+});
+
+test('votes are ticks on the lanes of their voters, whose names a screen reader gets', async () => {
+  await open('quorum-majority');
+  const [, first, second, third] = await centresOf('.actor-line');
+  expect((await centresOf('.tick.granted')).sort((a, b) => a - b)).toEqual([first, second, second, third]);
+  expect(await centresOf('.tick.missing')).toEqual([third, first]);
+  const spoken = await inSequence('.scroller').ariaSnapshot();
+  expect(spoken).toContain('Votes granted: replica-1, replica-2; missing: replica-3');
+  expect(spoken).toContain('overlap with alice: replica-2');
+  expect(await view.axe()).toEqual([]);
+});
+
+test('a click and a note hit their event, also if two rows are level', async () => {
+  await open('quorum-majority');
+  const { jsonl } = await hostedRun('quorum-majority');
+  const events = jsonl
+    .split('\n')
+    .slice(1)
+    .map((line): unknown => JSON.parse(line));
+  const click = async (target: Locator): Promise<number> => {
+    await target.click({ force: true });
+    await view.page.evaluate(sequenceSettled);
+    return view.step();
+  };
+  const arrow = inSequence('.message').first();
+  const value = inSequence('.noteText').filter({ hasText: 'dinner' }).first();
+  const [arrowBox, valueBox] = [(await arrow.boundingBox())!, (await value.boundingBox())!];
+  expect(valueBox.y).toBeLessThan(arrowBox.y + arrowBox.height);
+  expect(events[await click(inSequence('.tick.granted').last())]).toMatchObject({ kind: 'quorum', node: 'bob' });
+  const response = await click(inSequence('.messageText').nth(1));
+  expect(events[response]).toMatchObject({ kind: 'deliver', node: 'alice' });
+  expect(events[await click(value)]).toMatchObject({ node: 'replica-1' });
+  expect(events[await click(arrow.locator('text'))]).toMatchObject({ kind: 'deliver', node: 'replica-1' });
+
+  const notes = [{ event: response, text: 'Of a reader', isInNotesFile: true as const }];
+  await view.page.evaluate(
+    (all) => window.fakeHost.send({ type: 'annotations', run: 1, notes: all, verdicts: [] }),
+    notes,
+  );
+  await view.page.evaluate(sequenceSettled);
+  expect(await click(inSequence('.badge'))).toBe(response);
+});
+
+test('a large window enlarges a story only as far as it fits', async () => {
+  await open('raft-lock-service', { size: { width: 1564, height: 955 } });
+  expect(await read()).toMatchObject({ overflowPx: 0, hidesCause: false });
+});
+
+test('long names and markup stay text, and do not touch the icons', async () => {
+  const names = ['Card Payment Service of the Bank', '<b>Wide Warehouse</b> Management', 'Booking Coordinator'];
+  const steps: Step[] = names.map((node, k) => ({
+    t: k,
+    node,
+    kind: 'note',
+    text: `<img src=x> ${'word '.repeat(40)}`,
+  }));
+  view = await stage.open({ trace: traceOfSteps(steps, names), first: true, query: '&track-work', ...SMALL });
+  await view.show('Sequence diagram');
+  expect(await read()).toMatchObject({ overlaps: [], clipped: [] });
+  expect(await inSequence('.name').allTextContents()).toEqual(names);
+  expect(await inSequence('.noteText').first().textContent()).toContain('<img src=x>');
+});
+
+/** Opens the introduction of a first visit, or else the ending. */
+async function open(id: string, { asks = false, size = SMALL } = {}): ReturnType<typeof read> {
+  view = await stage.open({ scene: 'none', first: true, query: '&story&track-work', ...size });
+  await showBundled(view, id, { asks });
+  if (asks) await view.page.getByRole('button', { name: 'Show the whole run' }).waitFor();
+  else await view.command('last');
+  await view.show('Sequence diagram');
+  return read();
+}
+
+async function read(): Promise<ReturnType<typeof readSequence>> {
+  await view.page.evaluate(sequenceSettled);
+  return view.page.evaluate(readSequence);
+}
+
+/** Runs in the page. Presses a choice or *Next*, and returns false at the ending. */
+function pressNext(): boolean {
+  const visible = (selector: string): HTMLElement | undefined =>
+    [...document.querySelectorAll<HTMLElement>(selector)].find((each) =>
+      each.checkVisibility({ visibilityProperty: true }),
+    );
+  if (visible('.lesson-ending') !== undefined) return false;
+  (visible('.prediction button:enabled') ?? visible('.next .primary')!).click();
+  return true;
+}
+
+function centresOf(selector: string): Promise<number[]> {
+  return inSequence(selector).evaluateAll((all) =>
+    all.map((each) => each.getBoundingClientRect()).map(({ x, width }) => Math.round(x + width / 2)),
+  );
+}
