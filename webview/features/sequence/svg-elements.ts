@@ -8,6 +8,7 @@ type Attributes = Readonly<Record<string, string | number>>;
 const SVG_NS = 'http://www.w3.org/2000/svg';
 /** The distance from the top of a line of text to its baseline. */
 const BASELINE_PX = 11;
+const SPACE_PX = 3.5;
 
 export function element(tag: string, attributes: Attributes): SVGElement {
   const created = document.createElementNS(SVG_NS, tag);
@@ -48,8 +49,9 @@ export function setText(text: Element, lines: readonly string[], x: number, top:
   setAttributes(text, { x, y: top + BASELINE_PX });
   if (lines.length === 1) return text.replaceChildren(isolateRtl(lines[0]!));
   const spans = lines.map((line, k) => {
-    const span = element('tspan', { x, y: top + BASELINE_PX + k * LINE_PX });
-    span.textContent = isolateRtl(line) + (k < lines.length - 1 ? ' ' : '');
+    const isLast = k === lines.length - 1;
+    const span = element('tspan', { x: isLast ? x : x + SPACE_PX / 2, y: top + BASELINE_PX + k * LINE_PX });
+    span.textContent = isolateRtl(line) + (isLast ? '' : ' ');
     return span;
   });
   text.replaceChildren(...spans);
