@@ -20,7 +20,7 @@ export interface RowRange {
   readonly to: number;
 }
 
-export interface Wall {
+interface Wall {
   /** 1.5 is between the lanes 1 and 2. */
   readonly position: number;
   /** The accessible name, which has both sides. */

@@ -20,7 +20,7 @@ export interface WrappedText {
   readonly heightPx: number;
 }
 
-export interface Font {
+interface Font {
   widthPx(text: string): number;
   /** Each paragraph starts a new line. A long word can exceed `maxPx`. */
   wrap(paragraphs: readonly string[], maxPx: number): WrappedText;

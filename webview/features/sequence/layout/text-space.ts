@@ -2,11 +2,11 @@
 import type { ArrowRow, NoteRow, Row } from '../../../../src/diagram/content/sequence/rows';
 import type { Fonts } from './metrics';
 
-export const NOTE_PAD_PX = 6;
+const NOTE_PAD_PX = 6;
 export const DIAL_PX = 15;
 /** The min distance from a cross or an envelope to the lane of the receiver. */
 export const SHORTFALL_PX = 22;
-export const WALL_GAP_PX = 8;
+const WALL_GAP_PX = 8;
 /** The distance from the end of an arrow to its remark. */
 export const REMARK_GAP_PX = 10;
 const LABEL_MARGIN_PX = 10;
