@@ -33,6 +33,8 @@ export const MAX_TEXT_CHARS = 10_000;
 
 export interface FactSources {
   readonly frame: TextFrame;
+  /** The frame of the whole story. What it tells further down has no text while the future is hidden either. */
+  readonly whole: TextFrame;
   readonly range: StripRange;
   readonly periods: readonly WholePeriod[];
   readonly messages: readonly MessageLine[];
@@ -45,16 +47,18 @@ type ValuesByNode = ReadonlyMap<number, readonly ValueChange[]>;
 
 export function factsOf(sources: FactSources): Fact[] {
   const { frame, range, periods } = sources;
-  const cards = [...recordedCardsIn(frame.scene, range), ...rejectionCards(frame.scene, range)];
+  const readings = recordedCardsIn(frame.scene, range);
+  const rejections = rejectionCards(frame.scene, range);
   const values = valueChangesOf(frame.scene, range, nodesIn(frame));
   const replaced = new Set([
-    ...cards.flatMap((card) => card.replaced),
+    ...[...readings, ...rejections].flatMap((card) => card.replaced),
     ...replacedByPeriods(frame.scene, periods),
     ...replacedByValues(sources, values),
   ]);
   return [
     ...clockFacts(sources),
-    ...cards.map((card) => factAt(sources, card.event, { text: cardText(card) })),
+    ...readings.map((card) => readingFact(sources, card)),
+    ...rejections.map((card) => factAt(sources, card.event, { text: cardText(card) })),
     ...eventFacts(sources, replaced),
     ...periodFacts(frame, range, periods),
     ...valueFacts(frame.scene, values),
@@ -93,6 +97,12 @@ function clockFacts(sources: FactSources): Fact[] {
   });
 }
 
+function readingFact(sources: FactSources, card: CardContent): Fact {
+  const { event, items } = card;
+  const hasDial = items.some((item) => 'text' in item && item.hasDial === true);
+  return factAt(sources, event, { text: cardText(card), sign: { is: 'reading', event, hasDial } });
+}
+
 /** Without its bars, an uncertainty interval needs a name. */
 function cardText({ items }: CardContent): string {
   const text = items.flatMap((item) => ('text' in item ? item.text : [])).join(', ');
@@ -107,12 +117,12 @@ function valueFacts(scene: Scene, values: ValuesByNode): Fact[] {
 }
 
 function eventFacts(sources: FactSources, replaced: ReadonlySet<number>): Fact[] {
-  const { frame, isStory } = sources;
+  const { frame, isStory, whole } = sources;
   const arrowTexts = arrowTextsByEvent(sources);
-  const ringed = ringedEvent(frame);
+  const ringed = ringedEvent(whole);
   return frame.events.flatMap((event) => {
     if (frame.axis.foldOf?.(event) !== undefined) return [];
-    const isOmitted = replaced.has(event) || (isStory && isShownLater(frame, event, ringed));
+    const isOmitted = replaced.has(event) || (isStory && isShownLater(whole, event, ringed));
     const label = isOmitted ? '' : labelOf(frame, event, arrowTexts);
     return withVotes(sources, event, label).map((paragraph) => factAt(sources, event, paragraph));
   });
@@ -166,10 +176,10 @@ function signOf(scene: Scene, event: number): string {
 }
 
 /** Adds the row of ticks of an event to its label. A story has only the last row of a round. */
-function withVotes({ frame, isStory }: FactSources, event: number, label: string): Paragraph[] {
+function withVotes({ frame, isStory, whole }: FactSources, event: number, label: string): Paragraph[] {
   const { scene } = frame;
   const row = quorumRowAt(scene.tracks.of(quorumChanges.id, scene.columns.node[event]!), event);
-  const hasVotes = row !== undefined && !(isStory && isSuperseded(frame, event));
-  if (hasVotes) return voteParagraphs(scene, event, row, label);
+  const hasVotes = row !== undefined && !(isStory && isSuperseded(whole, event));
+  if (hasVotes) return voteParagraphs(frame, event, row, label);
   return label === '' ? [] : [{ text: label }];
 }
