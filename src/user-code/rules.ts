@@ -16,6 +16,9 @@ import { isFailure } from './runner';
 import { FIELD_SEPARATOR, TAG } from './wire';
 import type { Failure, RulePhase, RuleResult } from './wire';
 
+/** The max evidence from the fields of a node that a rule does not read. */
+const OTHER_CHANGES = 2;
+
 interface OperationLog {
   /** Number of starts and ends so far. Rules see this order and no times, so runs that differ in timing look equal. */
   count: number;
@@ -106,15 +109,28 @@ class Rule {
   /** Returns the last change of each field that the rule reads, and the current step if it has changed none of them. */
   evidence(view: WorldView): number[] {
     const { log } = view;
-    const changes = this.roles
-      .flatMap((role) => view.byRole(role))
-      .flatMap(({ id }) => this.fields.flatMap((field) => view.changes(id, field).slice(-1)))
-      .filter((event) => log.cause[event]! >= 0);
+    const changes = this.roles.flatMap((role) => view.byRole(role)).flatMap((node) => this.lastChanges(view, node));
     if (changes.length === 0) return [];
     let last = log.length - 1;
     while (log.kind[last] === KIND.violation) last--;
     const isExplained = this.phase === 'atEnd' || changes.some((event) => log.t[event] === log.t[last]);
     return [...new Set(isExplained ? changes : [...changes, last])].sort((a, b) => a - b);
+  }
+
+  /** If a rule about the end reads only unchanged fields of a node, its other changes show what happened instead. */
+  private lastChanges(view: WorldView, { id, role, state }: NodeView): number[] {
+    const changesOf = (field: string): number[] =>
+      view
+        .changes(id, field)
+        .slice(-OTHER_CHANGES)
+        .filter((event) => view.log.cause[event]! >= 0);
+    const read = this.fields.flatMap((field) => changesOf(field).slice(-1));
+    if (read.length > 0 || this.phase === 'always') return read;
+    const { hidden } = this.protocol.description.roles[role]!;
+    const others = Object.keys(state)
+      .filter((field) => !hidden.includes(field))
+      .flatMap(changesOf);
+    return [...new Set(others)].sort((a, b) => a - b).slice(-OTHER_CHANGES);
   }
 
   private check(view: WorldView, memory: string | undefined): void {

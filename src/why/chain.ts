@@ -12,10 +12,12 @@ import type { WhyChain } from '../trace/causality/why';
 import { captionSourceOf, mainClause, messageCaption } from '../trace/labels/caption';
 import type { CaptionSource } from '../trace/labels/caption';
 import { hasEmptyCaption } from '../trace/labels/phrases';
+import { isOwnCode } from '../trace/story/named-timers';
 import { KIND, nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 import { causalPast } from './causal-past';
 import type { CausalPast } from './causal-past';
+import { changedFieldsText } from './changed-fields';
 import { decidingSteps, lastChanges, racingStarts } from './deciding-steps';
 
 export interface ChainOptions {
@@ -95,7 +97,9 @@ export function chainOf(trace: Trace, event: number, options: ChainOptions): Cha
     const shown = shownEvents(trace, handler, isShown);
     const events = isUncaptionedInvocation(trace, handler) ? shown : withoutUnrelatedSends(trace, handler, shown, past);
     const isInitialState = trace.kind[handler] === KIND.state && trace.t[handler] === 0;
-    if (events.length === 0 && !isTarget && (!isEvidence || isInitialState)) return [];
+    // The last event of a run stands in for missing evidence, but an idle poll explains nothing.
+    const isIdle = isFinal && isOwnCode(trace) && inPast.every((each) => trace.kind[each] !== KIND.state);
+    if (events.length === 0 && !isTarget && (!isEvidence || isInitialState || isIdle)) return [];
     if (!isTarget && !isEvidence && events.every((each) => isPlainDelivery(trace, each))) return [];
     const told = events.length > 0 ? events : inPast.filter((each) => each === event || evidence.includes(each));
     const isWrite = inPast.some((each) => past.writes.has(each));
@@ -105,7 +109,7 @@ export function chainOf(trace: Trace, event: number, options: ChainOptions): Cha
     return [
       {
         event: isTarget ? event : (told.find((each) => evidence.includes(each)) ?? told[0]!),
-        text: mainClause(source, told) + missedText(trace, source, missed ?? []),
+        text: markText(trace, source, told, missedText(trace, source, missed ?? [])),
         priority: PRIORITY[role] + 100 / (2 + distance),
         last: inPast.at(-1)!,
         ...(isGuess && { isGuess }),
@@ -127,6 +131,25 @@ export function chainOf(trace: Trace, event: number, options: ChainOptions): Cha
   };
 }
 
+/** Describes some events of one mark. For a user's code, the fields that the mark changes follow its action. */
+function markText(trace: Trace, source: CaptionSource, events: readonly number[], reason = ''): string {
+  const handler = handlerOf(trace, events[0]!);
+  const hasTrigger = isOwnCode(trace) && trace.kind[handler] !== KIND.state;
+  const changes = hasTrigger
+    ? changedFieldsText(
+        trace,
+        shownEvents(trace, handler, () => true),
+      )
+    : '';
+  if (changes === '') return mainClause(source, events) + reason;
+  const actions = events.filter((each) => !isFieldChange(trace, each));
+  return mainClause(source, actions.length > 0 ? actions : [handler]) + reason + changes;
+}
+
+function isFieldChange(trace: Trace, event: number): boolean {
+  return trace.kind[event] === KIND.state && !(trace.detail(event) as EventDetails['state']).role;
+}
+
 /** Returns a sentence for each of these marks that `kept` does not describe. */
 function omittedMarks(
   trace: Trace,
@@ -140,7 +163,7 @@ function omittedMarks(
   return marks.flatMap((events) => {
     const event = events[0]!;
     if (described.has(handlerOf(trace, event))) return [];
-    return { event, text: mainClause(source, events), priority: PRIORITY.action, last: event };
+    return { event, text: markText(trace, source, events), priority: PRIORITY.action, last: event };
   });
 }
 

@@ -19,6 +19,7 @@ import { isOwnCode } from '../trace/story/named-timers';
 import { KIND, labelOf, nodeOf, triggerOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 import { RESPONSE_SUFFIX } from '../base/response-type';
+import { changedFieldsText } from './changed-fields';
 
 export interface DecidingStep {
   /** The delivery or the timer that starts the step. */
@@ -117,7 +118,7 @@ function firedTimers(run: Run): DecidingStep[] {
 }
 
 /** Returns, for each stored deadline, the first step that reads a later time while the deadline is still stored. */
-function passedDeadlines({ trace, source, violation }: Run): DecidingStep[] {
+function passedDeadlines({ trace, source, violation, writes }: Run): DecidingStep[] {
   return storedDeadlines(trace).flatMap(({ event: stored, field, valueMs }) => {
     for (let i = stored; i < violation; i++) {
       if (trace.kind[i] !== KIND.clock || trace.node[i] !== trace.node[stored]) continue;
@@ -129,7 +130,8 @@ function passedDeadlines({ trace, source, violation }: Run): DecidingStep[] {
         trace.kind[event] === KIND.deliver
           ? mainClause(source, [event])
           : `${nodeText(nodeOf(trace, i))} reads its clock`;
-      return { event, text: `${step}, but the deadline “${field}” expired at ${formatMoment(trace.t[i]! - lateUs)}` };
+      const expiry = `the deadline “${field}” expired at ${formatMoment(trace.t[i]! - lateUs)}`;
+      return { event, text: `${step}, but ${expiry}${changedFieldsText(trace, writes.get(event) ?? [])}` };
     }
     return [];
   });
@@ -157,7 +159,7 @@ function overtakingMessage(run: Run, delayed: number): DecidingStep | undefined 
   if (event === undefined) return undefined;
   return {
     event,
-    text: `${mainClause(source, [event])}, which overtakes the delayed “${labelOf(trace, delayed)}”`,
+    text: `${mainClause(source, [event])}, which overtakes the delayed “${labelOf(trace, delayed)}”${changedFieldsText(trace, writes.get(event) ?? [])}`,
   };
 }
 
@@ -195,7 +197,7 @@ function droppedValue({ trace, source, violation, writes }: Run): DecidingStep[]
   if (!isHandler || trace.kind[stored] !== KIND.deliver || sendsValue(trace, trace.node[event]!, value)) return [];
   const node = nodeText(nodeOf(trace, event));
   return [
-    { event: stored, text: mainClause(source, [stored, ...writes.get(stored)!]) },
+    { event: stored, text: mainClause(source, [stored]) + changedFieldsText(trace, writes.get(stored)!) },
     { event, text: `${node} removes “${value as string}” from “${field}”, but never sends it` },
   ];
 }
