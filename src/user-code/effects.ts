@@ -30,8 +30,12 @@ export function deliver(protocol: Protocol, ctx: NodeContext, first: string): vo
   for (const input of inputs) {
     const history = protocol.runner.advance(ctx.self, ctx.memory.history, input);
     const { incarnation, timers, tagged } = ctx.memory;
-    ctx.memory = { history, incarnation, timers, tagged };
+    const activity = history.effects.at(-1)?.[0];
+    const lastChange = activity === 'changed' ? ctx.eventCount : ctx.memory.lastChange;
+    const lastIteration = activity === 'iterated' ? ctx.eventCount : ctx.memory.lastIteration;
+    ctx.memory = { history, incarnation, timers, tagged, lastChange, lastIteration };
     for (const effect of history.effects) {
+      if (effect[0] === 'changed' || effect[0] === 'iterated') break;
       if (effect[0] === 'enter') {
         if (input === first && effect[1] !== '') ctx.locateCause(protocol.locate(effect[1]));
         continue;
@@ -62,7 +66,9 @@ function atPosition(protocol: Protocol, ctx: NodeContext, position: Position, ac
   try {
     action();
   } catch (error) {
-    throw isControlFlow(error) ? error : codeError(protocol, ['error', position, (error as Error).message]);
+    throw isControlFlow(error)
+      ? error
+      : codeError(protocol, ['error', position, (error as Error).message, false, true]);
   } finally {
     if (position !== '') ctx.locateEvents(from, protocol.locate(position));
   }

@@ -2,6 +2,7 @@
  * The interface of the engine, which compiles and runs user code. The engine is a separate bundle that is read on first
  * use, so the package has one copy and activation does not parse it.
  */
+import type { NodeApi } from '../kernel/api/user-code';
 import type { Failure } from './wire';
 
 /** The names of the engine's files in dist/. */
@@ -12,9 +13,13 @@ export interface Import {
   readonly line: number;
 }
 
-export type Compilation =
-  | { readonly code: string; readonly imports: readonly Import[] }
-  | { readonly error: string; readonly line: number; readonly column?: number };
+export interface CompiledCode {
+  readonly code: string;
+  readonly imports: readonly Import[];
+  readonly apis: readonly NodeApi[];
+}
+
+export type Compilation = CompiledCode | { readonly error: string; readonly line: number; readonly column?: number };
 
 export interface CompiledModule {
   readonly code: string;

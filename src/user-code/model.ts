@@ -1,6 +1,7 @@
 /** Builds a kernel model from the classes of a user-written protocol. */
 import type { Plain, PlainObject } from '../base/plain';
 import type { Model, ParamSpec, ParamSpecs, RoleSpec } from '../kernel/api/model';
+import { usesApi } from '../kernel/api/user-code';
 import type { CodeProblem, ProtocolSources } from '../kernel/api/user-code';
 import { pick } from './fields';
 import { processOf } from './process';
@@ -30,8 +31,8 @@ export function modelOf(id: string, sources: ProtocolSources, runner: CodeRunner
     runner,
     locate,
     warnings: new Map(),
-    usesRandom: code.includes('random'),
-    diskRoles: diskRolesOf(description, code),
+    usesRandom: usesApi(sources, 'random'),
+    diskRoles: diskRolesOf(description, sources),
   };
   const defaultNodes = nodeNamesOf(protocol, (role) => description.roles[role]!.names);
   const members = new Set(code.match(/(?<=\.)[\w$]+/g));
@@ -88,11 +89,11 @@ function titleOf(path: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-function diskRolesOf({ roles }: Description, code: string): readonly string[] {
+function diskRolesOf({ roles }: Description, sources: ProtocolSources): readonly string[] {
   const all = Object.keys(roles);
-  const known = all.filter((role) => roles[role]!.mentionsDisk || roles[role]!.files !== undefined);
-  // A helper outside the classes can use the disk of any node.
-  return known.length === 0 && /[.'"{,]\s*disk\b/.test(code) ? all : known;
+  const known = all.filter((role) => roles[role]!.usesDisk || roles[role]!.files !== undefined);
+  // A helper in another file can use the disk of any node.
+  return known.length === 0 && usesApi(sources, 'disk') ? all : known;
 }
 
 function rolesWith({ roles }: Description, method: string): string[] {

@@ -1,5 +1,5 @@
 /** Reads and compiles the files of a protocol, following their imports. */
-import type { CodeLocation, CodeProblem, ProtocolSources } from '../kernel/api/user-code';
+import type { CodeLocation, CodeProblem, NodeApi, ProtocolSources } from '../kernel/api/user-code';
 import { resolvePath, unresolvedText } from '../base/relative-path';
 import type { Compilation, CompiledModule } from './engine';
 import type { Position } from './wire';
@@ -50,6 +50,7 @@ export function readProgram(
 ): Program | CodeProblem {
   const files: SourceFile[] = [];
   const modules: CompiledModule[] = [];
+  const apis = new Set<NodeApi>();
   const indexOf = (path: string): number => files.findIndex((file) => file.path === path);
 
   function resolve(from: string, specifier: string): SourceFile | string {
@@ -79,6 +80,7 @@ export function readProgram(
     if ('error' in compiled) return problem(compiled.error, compiled.line, compiled.column);
     const imports: { [specifier: string]: number } = {};
     files.push(file);
+    for (const api of compiled.apis) apis.add(api);
     modules.push({ code: compiled.code, imports });
     for (const { specifier, line } of compiled.imports) {
       const target = API_SPECIFIER.test(specifier) ? undefined : resolve(file.path, specifier);
@@ -96,5 +98,5 @@ export function readProgram(
     if (failure !== undefined) return failure;
   }
   const answer = entries[1] === undefined ? null : indexOf(entries[1]);
-  return { sources: { entries, files }, modules, answer, firstAnswerFile };
+  return { sources: { entries, files, apis: [...apis] }, modules, answer, firstAnswerFile };
 }

@@ -1,6 +1,6 @@
 /** A loaded protocol, and what a world stores about each of its nodes. */
 import type { PlainObject } from '../base/plain';
-import type { CodeLocation, CodeProblem } from '../kernel/api/user-code';
+import type { CodeLocation, CodeProblem, LoopActivity } from '../kernel/api/user-code';
 import { CodeError } from '../kernel/user-code';
 import { fieldsOf, pick } from './fields';
 import type { Fields } from './fields';
@@ -11,7 +11,7 @@ import type { Description, Failure, NodeNames, Position } from './wire';
 export interface Protocol {
   readonly description: Description;
   readonly runner: CodeRunner;
-  /** Whether the code mentions `random`. If not, runs with different seeds can share a history. */
+  /** Whether the code uses `random`. If not, runs with different seeds can share a history. */
   readonly usesRandom: boolean;
   /** The roles that are shown with a disk. */
   readonly diskRoles: readonly string[];
@@ -21,7 +21,7 @@ export interface Protocol {
 }
 
 /** The value of `ctx.memory`. It is immutable, because clones of a world share it. */
-export interface NodeMemory {
+export interface NodeMemory extends LoopActivity {
   readonly history: History | undefined;
   readonly incarnation: number;
   /** The kernel's id of each running timer, with the id of its wait. */
@@ -30,8 +30,13 @@ export interface NodeMemory {
   readonly tagged: PlainObject;
 }
 
-export function codeError({ locate }: Protocol, [, position, message, exhausted]: Failure): CodeError {
-  return new CodeError({ message, location: locate(position), ...(exhausted && { exhausted }) });
+export function codeError({ locate }: Protocol, [, position, message, exhausted, exceedsLimit]: Failure): CodeError {
+  return new CodeError({
+    message,
+    location: locate(position),
+    ...(exhausted && { exhausted }),
+    ...(exceedsLimit && { exceedsLimit }),
+  });
 }
 
 export function nodeNamesOf({ description }: Protocol, namesOf: (role: string) => readonly string[]): NodeNames {

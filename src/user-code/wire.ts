@@ -65,12 +65,15 @@ export type Effect =
   | readonly ['disk', Position, wait: number, steps: readonly DiskStep[]]
   | readonly ['query', Position, wait: number, query: Query, argument: string]
   | readonly ['become' | 'note' | 'ignore' | 'warning', Position, text: string]
+  /** The `LoopActivity` of the input. It follows all other effects. */
+  | readonly ['changed']
+  | readonly ['iterated']
   /** A `catch` block has received an error that is probably a bug. */
   | readonly ['caught', Position, message: string]
   | Failure;
 
-/** An error in user code. `exhausted` is set if the code ran out of time, stack or memory. */
-export type Failure = readonly ['error', Position, message: string, exhausted?: true];
+/** An error in user code. `CodeProblem` defines the flags. */
+export type Failure = readonly ['error', Position, message: string, exhausted?: boolean, exceedsLimit?: true];
 
 export interface MethodDescription {
   readonly parameters: readonly string[];
@@ -88,8 +91,8 @@ export interface RoleDescription {
   /** The fields that the diagram omits. */
   readonly hidden: readonly string[];
   readonly files?: FileLines;
-  /** Whether the class or its answer mentions `disk`. */
-  readonly mentionsDisk: boolean;
+  /** Whether the class or its answer uses `disk`. */
+  readonly usesDisk: boolean;
   /** The other roles that the class mentions, in source order. */
   readonly mentionedRoles: readonly string[];
   readonly isClient: boolean;
@@ -140,7 +143,7 @@ export interface Requests {
   checkRule(phase: RulePhase, id: string, params: PlainObject, world: WorldSnapshot): RuleResult;
 }
 
-/** The functions that instrumented code calls, in the order of the parameters of a module's function. */
+/** The hooks that instrumented code uses, in the order of the parameters of a module's function. */
 export const HOOKS = [
   '$$loop',
   '$$escape',
@@ -151,6 +154,7 @@ export const HOOKS = [
   '$$discard',
   '$$write',
   '$$mutate',
+  '$$activity',
   '$$exit',
   '$$length',
   '$$target',
@@ -173,3 +177,13 @@ export interface Signature {
 /** The compiler marks a class with its line, and a method with the index of its signature. */
 export const CLASS_MARK = /\/\*@(\d+)\*\//;
 export const SIGNATURE_MARK = /\/\*#(\d+)\*\//;
+
+/** The members of `Node` that a protocol may replace with fields that it does not declare. */
+export const SHADOWABLE_MEMBERS = ['timer', 'until'] as const;
+export type ShadowableMember = (typeof SHADOWABLE_MEMBERS)[number];
+export type ClassFact = 'uses disk' | `assigns ${ShadowableMember}`;
+
+/** The compiler also marks a class with the facts from its syntax tree. */
+export function classFactMark(fact: ClassFact): string {
+  return `/*$$ ${fact}*/`;
+}

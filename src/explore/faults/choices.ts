@@ -3,6 +3,7 @@
  * adds ends between steps. The end times of a fault are taken from the run in which it never ends, because both runs
  * are identical up to that time.
  */
+import { usesApi } from '../../kernel/api/user-code';
 import { KIND } from '../../kernel/event';
 import { DEFAULT_FAULT_KINDS, EXPLORED_FAULT_KINDS } from '../../scenario/explore-options';
 import type { ExploredFaultKind } from '../../scenario/explore-options';
@@ -22,14 +23,13 @@ export function boundsOf(
   const names = world.nodes.map(({ id }) => id);
   const clients = new Set(world.workload.map(({ client }) => client));
   const isDeep = (faults ?? explore?.faults) === undefined;
-  const code = world.model.sources?.files;
-  const mentions = (call: RegExp): boolean => code?.some(({ text }) => call.test(text)) === true;
+  const code = world.model.sources;
   return {
     ...(isDeep && { isDeep: true, varies: true }),
     ...(code !== undefined && { isUserCode: true, endsIdleRuns: true }),
     ...(code !== undefined && !isDeep && { refinesEnds: true }),
-    ...(mentions(/\bclock\(/) && { readsClock: true, probesClocks: true }),
-    ...(mentions(/\.random\b/) && { variesSeed: true }),
+    ...(usesApi(code, 'clock') && { readsClock: true, probesClocks: true }),
+    ...(usesApi(code, 'random') && { variesSeed: true }),
     ...(code !== undefined && explore?.extendRun === true && { extendsRun: true }),
     ...(explore?.startTimes === 'any' && { variesStarts: true }),
     faults: faults ?? explore?.faults ?? 2,

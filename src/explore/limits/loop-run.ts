@@ -3,7 +3,7 @@ import { addTo } from '../../base/collections';
 import type { Plain } from '../../base/plain';
 import { MAX_UNTIL_US } from '../../kernel/api/spec';
 import type { WorldSpec } from '../../kernel/api/spec';
-import type { CodeProblem } from '../../kernel/api/user-code';
+import type { CodeProblem, LoopActivity } from '../../kernel/api/user-code';
 import { createWorld, step, worldView } from '../../kernel/world';
 import type { World } from '../../kernel/world';
 import { KIND, labelOf, nodeOf, traceOf } from '../../trace/trace';
@@ -39,6 +39,10 @@ export class LoopRun {
   private readonly world: World;
   /** By event: the number of fired timers among its causes. */
   private readonly depths: number[] = [];
+  /** By event: the number of loop iterations among its causes since `lastChange`. */
+  private readonly iterations: number[] = [];
+  /** The number of events up to the last input, or the last step that may have changed any state of the code. */
+  private lastChange = 0;
   private runningTimers: number[] = [];
   /** The events that follow a timer, by role, kind and label, and then by the shape of each value in their payload. */
   private readonly events = new Map<string, Map<string, number[]>>();
@@ -55,6 +59,13 @@ export class LoopRun {
     return this.world.over !== undefined;
   }
 
+  /** Whether all loops repeat without changing any state, so that none can count. clock-probes.ts covers their clocks. */
+  get isEndless(): boolean {
+    const { runningTimers, iterations, lastChange } = this;
+    const repeats = (timer: number): boolean => timer >= lastChange && iterations[timer]! > STOPPED_INTERVALS;
+    return this.world.nowUs > this.spec.untilUs && runningTimers.length > 0 && runningTimers.every(repeats);
+  }
+
   /** The fields of all nodes, without their numbers. */
   get stateKey(): string {
     return worldView(this.world)
@@ -62,15 +73,17 @@ export class LoopRun {
       .join();
   }
 
-  /** Runs until each loop has made this many further attempts. An attempt can have two timers: a timeout and a sleep. */
-  *follow(attempts: number): Generator<void, void, void> {
+  /** Runs until each loop is endless or has made this many further attempts, each with a timeout and a sleep. */
+  *follow(attempts: number, maxEvents = MAX_EVENTS): Generator<void, void, void> {
     const { world, depths } = this;
     const reached = this.runningTimers.reduce((max, timer) => Math.max(max, depths[timer]!), 0);
     const isObserved = (): boolean =>
       world.nowUs > this.spec.untilUs &&
       this.runningTimers.length > 0 &&
       this.runningTimers.every((timer) => depths[timer]! >= reached + 2 * attempts);
-    for (let steps = 1; !isObserved() && world.log.length < MAX_EVENTS && step(world); steps++) {
+    const endEvents = Math.min(maxEvents, MAX_EVENTS);
+    for (let steps = 1; !isObserved() && !this.isEndless && world.log.length < endEvents && step(world); steps++) {
+      this.readActivity();
       this.readStep();
       if (steps % STEPS_PER_SLICE === 0) yield;
     }
@@ -105,6 +118,20 @@ export class LoopRun {
     return [...changed].sort((a, b) => a - b).flatMap((event) => this.changeAt(event, lastInputUs) ?? []);
   }
 
+  private readActivity(): void {
+    const { trace, iterations } = this;
+    const first = iterations.length;
+    if (first === trace.length) return;
+    const node = worldView(this.world).nodes[trace.node[first]!];
+    const { lastChange = 0, lastIteration = 0 } = (node?.memory ?? {}) as LoopActivity;
+    for (let event = first; event < trace.length; event++) {
+      const [kind, cause] = [trace.kind[event]!, trace.cause[event]!];
+      if (lastChange > first || kind === KIND.disk || INPUT_KINDS.has(kind)) this.lastChange = trace.length;
+      const earlier = cause >= this.lastChange ? iterations[cause]! : 0;
+      iterations.push(event === first && lastIteration > first ? earlier + 1 : earlier);
+    }
+  }
+
   private readStep(): void {
     const { trace, depths, world } = this;
     for (let event = depths.length; event < trace.length; event++) {
@@ -127,8 +154,9 @@ export class LoopRun {
   private hasStopped(events: readonly number[]): boolean {
     const { t } = this.trace;
     if (events.length < MIN_ITERATIONS) return false;
-    if (this.world.over?.error !== undefined) return mayBeThrown(this.world.over.error, this.spec);
+    if (this.world.over?.error !== undefined) return !isSimulatorLimit(this.world.over.error);
     if (this.isOver && this.runningTimers.length === 0) return true;
+    if (this.isEndless && events.at(-1)! < this.lastChange) return true;
     const intervalUs = events.slice(1).reduce((us, event, i) => Math.max(us, t[event]! - t[events[i]!]!), 0);
     return t[this.depths.length - 1]! - t[events.at(-1)!]! > STOPPED_INTERVALS * intervalUs;
   }
@@ -162,9 +190,9 @@ function roleOf(trace: Trace, event: number): string {
   return trace.header.nodes[trace.node[event]!]!.role ?? '';
 }
 
-/** Other errors of a very long run come from the sandbox, such as a list that has grown too large. */
-function mayBeThrown({ exhausted }: CodeProblem, { model }: WorldSpec): boolean {
-  return exhausted !== true && model.sources!.files.some(({ text }) => /\bthrow (?!new Refused)/.test(text));
+/** An endless loop can reach a limit of the simulator, such as the max size of a field. That is no count of attempts. */
+function isSimulatorLimit({ exhausted, exceedsLimit }: CodeProblem): boolean {
+  return exhausted === true || exceedsLimit === true;
 }
 
 /** Returns each value with its path, without numbers and indices, so that a counter or a growing list stays the same. */

@@ -16,12 +16,23 @@ export interface CodeProblem {
   readonly location: CodeLocation;
   /** The code ran out of time, stack or memory. Each further run that does so takes as long again. */
   readonly exhausted?: true;
+  /** The simulator has rejected a value, such as a field that has grown too large. */
+  readonly exceedsLimit?: true;
   /** For a warning: the message of a probable bug that a `catch` block has received. */
   readonly caught?: string;
 }
 
+/** The members of `Node` that need further work from a search. */
+export const NODE_APIS = ['clock', 'random', 'disk'] as const;
+export type NodeApi = (typeof NODE_APIS)[number];
+
 /** The files of a protocol as plain data, from which another thread can load the same model. */
-export type ProtocolSources = NonNullable<Model['sources']>;
+export type ProtocolSources = NonNullable<Model['sources']> & { readonly apis?: readonly NodeApi[] };
+
+/** Whether the compiler has found a use of an API. It is false for a bundled model, which has no sources. */
+export function usesApi(sources: ProtocolSources | undefined, api: NodeApi): boolean {
+  return sources?.apis?.includes(api) === true;
+}
 
 /** Loads the protocol in `entries` and the files that it imports, as a model with this id. This runs user code. */
 export type ProtocolLoader = (
@@ -29,6 +40,17 @@ export type ProtocolLoader = (
   entries: readonly string[],
   read: (path: string) => string | undefined,
 ) => Model | CodeProblem;
+
+/**
+ * The part of a node's memory that shows whether a loop can count its attempts. A trace lacks local variables. Each
+ * value is the number of events in the run at that moment.
+ */
+export interface LoopActivity {
+  /** The last time that the code may have changed a variable, an object or an iterator. */
+  readonly lastChange?: number | undefined;
+  /** The last start of an iteration of a loop that awaits. */
+  readonly lastIteration?: number | undefined;
+}
 
 export interface UserCodeView extends WorldView {
   /** An immutable value for the invariants, which is cloned with the world. It is not in the trace. */

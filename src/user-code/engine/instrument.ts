@@ -7,6 +7,7 @@
  * - `$$discard` around a call whose result is unused, to warn about a missing `await`.
  * - `$$write` around a change of a field, to find the line of a state event.
  * - `$$mutate` around any other change of an object, so that unchanged fields need not be serialized.
+ * - `$$activity` at a change of local state and in a loop that awaits, to recognize an endless loop.
  * - `$$exit` around the value of `return` and `throw`, to find the line of a response or a thrown string.
  * - `$$length` around the length of an array, to report a huge sparse array where it is created.
  * - `$$target` and `$$index` around the parts of `list[index] = value`, for the same reason.
@@ -14,11 +15,14 @@
  * - `$$untracked` at the end, if the module can change an object in a way that `$$mutate` does not report.
  */
 import { parse } from 'acorn';
-import type { AnyNode, CallExpression, Function as FunctionNode, MemberExpression, Pattern } from 'acorn';
-import type { Import } from '../engine';
+import type { AnyNode, CallExpression, Function as FunctionNode, MemberExpression, Pattern, Program } from 'acorn';
+import type { CompiledCode, Import } from '../engine';
+import { classFactMark, SHADOWABLE_MEMBERS } from '../wire';
+import type { ClassFact } from '../wire';
+import { apisUsedBy } from './api-uses';
+import { changesLocalState, iterationHooks, LOOPS, loopStarts, SET_CHANGED, startsWithChange } from './loop-state';
 import { childrenOf, mutationsIn, MUTATORS } from './mutations';
 
-const LOOPS = new Set(['WhileStatement', 'DoWhileStatement', 'ForStatement', 'ForInStatement', 'ForOfStatement']);
 const PROMISE_METHODS = new Set(['then', 'catch', 'finally']);
 const ES_MODULE_MARKER = /^Object\.defineProperty\(exports, "__esModule"/;
 const SAVE_CALLER = 'const $$caller=$$context();';
@@ -27,7 +31,7 @@ const BEFORE_CATCH = 'catch($$error){$$caught($$error);try{throw $$error}';
 const ESCAPE = 'catch($$error){throw $$escape($$error)}';
 
 /** Instruments a CommonJS module. `lines` are those of the source, which still has its TypeScript modifiers. */
-export function instrument(code: string, lines: readonly string[]): { code: string; imports: Import[] } {
+export function instrument(code: string, lines: readonly string[]): CompiledCode {
   const program = parse(code, { ecmaVersion: 'latest', locations: true, preserveParens: true });
   // The compiler's marker of an ES module calls `defineProperty`, but changes no field.
   const body = program.body.filter(({ start, end }) => !ES_MODULE_MARKER.test(code.slice(start, end)));
@@ -77,11 +81,11 @@ export function instrument(code: string, lines: readonly string[]): { code: stri
   }
 
   function inspect(node: AnyNode): void {
-    if (LOOPS.has(node.type)) wrap((node as { body: AnyNode }).body, '{$$loop();', '}');
+    if (LOOPS.has(node.type)) wrap((node as { body: AnyNode }).body, `{${iterationHooks(node, mutations)}`, '}');
     else if (node.type === 'ExpressionStatement') wrapDiscarded(node.expression);
     else if (node.type === 'CallExpression') inspectCall(node);
     else if (node.type === 'ClassDeclaration' || node.type === 'ClassExpression')
-      wrap(node.body, `/*@${lineOf(node)}*/`, '');
+      wrap(node.body, `/*@${lineOf(node)}*/${classFacts(node, program).map(classFactMark).join('')}`, '');
     else if (node.type === 'CatchClause') wrap(node, BEFORE_CATCH, '}');
     else if (node.type === 'ThrowStatement') wrapExit(node.argument, 'throw');
     else if ((node.type === 'MethodDefinition' || node.type === 'PropertyDefinition') && isFunction(node.value)) {
@@ -107,8 +111,16 @@ export function instrument(code: string, lines: readonly string[]): { code: stri
     else if (mutations.expressions.has(node)) wrap(node, ' $$mutate(', ')');
   }
 
+  function wrapLocalChanges(node: AnyNode): void {
+    if (changesLocalState(node)) wrap(node, `(${SET_CHANGED},`, ')');
+    // A leading parenthesis would continue a previous line that has no semicolon.
+    if (node.type === 'ExpressionStatement' && startsWithChange(node)) wrap(node, '{', '}');
+    for (const loop of loopStarts(node)) wrap(loop, `{${SET_CHANGED};`, '}');
+  }
+
   function visit(node: AnyNode): void {
     inspect(node);
+    wrapLocalChanges(node);
     const around = wrappers.get(node) ?? [];
     for (const [before] of around) insertions.push({ offset: node.start, text: before });
     for (const child of childrenOf(node)) visit(child);
@@ -120,7 +132,20 @@ export function instrument(code: string, lines: readonly string[]): { code: stri
   const pieces = insertions.map(({ offset, text }, i) => code.slice(insertions[i - 1]?.offset ?? 0, offset) + text);
   const rest = code.slice(insertions.at(-1)?.offset ?? 0);
   const facts = `$$signatures(() => [${signatures.join()}]);${mutations.hasIndirect ? '$$untracked();' : ''}`;
-  return { code: `${pieces.join('')}${rest}\n;${facts}`, imports };
+  return { code: `${pieces.join('')}${rest}\n;${facts}`, imports, apis: apisUsedBy(program, program) };
+}
+
+function classFacts(declaration: AnyNode, program: Program): ClassFact[] {
+  const assigned = assignedFields(declaration);
+  const shadowed = SHADOWABLE_MEMBERS.filter((name) => assigned.includes(name));
+  const facts = shadowed.map((name): ClassFact => `assigns ${name}`);
+  return apisUsedBy(declaration, program).includes('disk') ? [...facts, 'uses disk'] : facts;
+}
+
+function assignedFields(node: AnyNode): string[] {
+  const nested = childrenOf(node).flatMap(assignedFields);
+  const own = assignsField(node) ? changedField(node) : undefined;
+  return own === undefined ? nested : [own, ...nested];
 }
 
 function lineOf(node: AnyNode): number {

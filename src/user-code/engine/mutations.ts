@@ -16,25 +16,35 @@ export interface Mutations {
   /** A call in an optional chain is represented by the whole chain, because a wrapper would break the chain. */
   readonly expressions: ReadonlySet<AnyNode>;
   readonly hasIndirect: boolean;
+  /** Like `hasIndirect`, but without `f.call(void 0)`, which the compiler generates for an imported function. */
+  readonly hasOwnIndirect: boolean;
 }
 
 export function mutationsIn(program: AnyNode): Mutations {
   const expressions = new Set<AnyNode>();
   const calledNames = new Set<AnyNode>();
-  let hasIndirect = false;
+  const indirect: AnyNode[] = [];
+  const generated = new Set<AnyNode>();
 
   function visit(node: AnyNode, chain: AnyNode | undefined): void {
     if (isMutation(node)) expressions.add(chain ?? node);
-    if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression')
+    if (node.type === 'CallExpression' && node.callee.type === 'MemberExpression') {
       calledNames.add(node.callee.property);
-    hasIndirect ||= isIndirect(node, calledNames);
+      const [receiver] = node.arguments;
+      if (receiver?.type === 'UnaryExpression' && receiver.operator === 'void') generated.add(node.callee.property);
+    }
+    if (isIndirect(node, calledNames)) indirect.push(node);
     const link = node.type === 'CallExpression' ? node.callee : node.type === 'MemberExpression' ? node.object : null;
     for (const child of childrenOf(node))
       visit(child, node.type === 'ChainExpression' ? node : child === link ? chain : undefined);
   }
 
   visit(program, undefined);
-  return { expressions, hasIndirect };
+  return {
+    expressions,
+    hasIndirect: indirect.length > 0,
+    hasOwnIndirect: indirect.some((node) => !generated.has(node)),
+  };
 }
 
 export function childrenOf(node: AnyNode): AnyNode[] {

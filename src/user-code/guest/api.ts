@@ -1,6 +1,8 @@
 /** The implementation of `Node`, `Client` and `first`. media/api/faultline.d.ts documents them. */
+import { classFactMark } from '../wire';
+import type { ClassFact, ShadowableMember } from '../wire';
 import { disk } from './disk';
-import { isOutcome } from './errors';
+import { isOutcome, limitError } from './errors';
 import { markRequest } from './hooks';
 import { findNode, remoteOf, rolesOf } from './remotes';
 import { callSite, current, currentNode, emit, request } from './runtime';
@@ -26,17 +28,17 @@ function defineField(instance: object, name: string, value: unknown): void {
 /** Whether the class of a role assigns a name, by role and name. The key is the role's description. */
 const assignedNames = new Map<object, Record<string, boolean>>();
 
-function assigns(type: unknown, name: string): boolean {
-  const assignment = new RegExp(`\\bthis\\.${name}\\s*(?:[-+|&?]*=(?!=)|\\+\\+|--)`);
-  return type !== Node && (assignment.test(String(type)) || assigns(Object.getPrototypeOf(type), name));
+/** Whether the compiler has marked a class or one of its bases with a fact. */
+export function hasFact(type: unknown, fact: ClassFact): boolean {
+  return type !== Node && (String(type).includes(classFactMark(fact)) || hasFact(Object.getPrototypeOf(type), fact));
 }
 
 /** A field without a declaration must read as undefined until its first assignment, and so it must in a rule. */
-function isFieldName(instance: object, name: string): boolean {
+function isFieldName(instance: object, name: ShadowableMember): boolean {
   const role = current.node?.role;
   if (role === undefined) return true;
   if (!assignedNames.has(role)) assignedNames.set(role, {});
-  return (assignedNames.get(role)![name] ??= assigns(instance.constructor, name));
+  return (assignedNames.get(role)![name] ??= hasFact(instance.constructor, `assigns ${name}`));
 }
 
 const createTimer = Object.freeze((name: unknown, onTimeout: unknown): Timer => new Timer(name, onTimeout));
@@ -104,7 +106,7 @@ export class Node {
   /** Draws from SplitMix32. The kernel's generator supplies the seed of each incarnation. */
   random(below: unknown): number {
     if (typeof below !== 'number' || !(below >= 0 && below < Infinity))
-      throw new RangeError(`this.random(n) needs an upper bound, not ${formatValue(below)}`);
+      throw limitError(`this.random(n) needs an upper bound, not ${formatValue(below)}`);
     const node = currentNode();
     let bits = (node.randomState = (node.randomState + 0x9e3779b9) | 0);
     bits = Math.imul(bits ^ (bits >>> 16), 0x21f0aaad);

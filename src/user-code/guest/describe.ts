@@ -1,7 +1,7 @@
 /** Derives the roles, messages, operations, parameters and rules of a protocol from its exports. */
 import type { Plain } from '../../base/plain';
 import type { Description, FileLines, MethodDescription, RoleDescription, RulePhase, Signature } from '../wire';
-import { Client, Node } from './api';
+import { Client, hasFact, Node } from './api';
 import type { Program } from './modules';
 import { declarationOf, located } from './position';
 import type { NodeClass } from './runtime';
@@ -92,10 +92,6 @@ export function filesOf(type: NodeClass): FileLines | undefined {
   return files as FileLines | undefined;
 }
 
-function mentionsDisk(type: unknown): boolean {
-  return type !== Node && (/\bdisk\b/.test(String(type)) || mentionsDisk(Object.getPrototypeOf(type)));
-}
-
 function sourceWithBases(type: unknown): string {
   return type === Node || type === Client ? '' : `${String(type)}\n${sourceWithBases(Object.getPrototypeOf(type))}`;
 }
@@ -117,7 +113,7 @@ function describeRole(program: Program, type: NodeClass, role: string, answer: N
     // Any other value is a static member with the protocol's own meaning.
     hidden: isStrings(hidden) ? hidden : [],
     files: filesOf(type),
-    mentionsDisk: mentionsDisk(answer ?? type),
+    usesDisk: hasFact(answer ?? type, 'uses disk'),
     mentionedRoles: mentionedRoles(program, type),
     isClient: type.prototype instanceof Client,
     methods: methodsOf(program, type),

@@ -1,5 +1,6 @@
 /** `this.disk`: validates the arguments and translates each call into steps of the kernel's disk. */
 import type { DiskStep } from '../wire';
+import { limitError } from './errors';
 import { markRequest } from './hooks';
 import { request } from './runtime';
 import { formatValue } from './values';
@@ -9,7 +10,7 @@ const MAX_LINE_CHARS = 10_000;
 
 function checkString(value: unknown, what: string): string {
   if (typeof value !== 'string') throw new TypeError(`${what} must be a string, not ${formatValue(value)}`);
-  if (value.length > MAX_LINE_CHARS) throw new RangeError(`${what} can have at most 10,000 characters`);
+  if (value.length > MAX_LINE_CHARS) throw limitError(`${what} can have at most 10,000 characters`);
   return value;
 }
 
@@ -37,13 +38,13 @@ export const disk = {
   write(file: unknown, lines: unknown): Promise<void> {
     const name = fileName(file);
     if (!Array.isArray(lines)) throw new TypeError(`the lines of a file must be an array, not ${formatValue(lines)}`);
-    if (lines.length > MAX_LINES) throw new RangeError('a file can have at most 10,000 lines');
+    if (lines.length > MAX_LINES) throw limitError('a file can have at most 10,000 lines');
     const writes = Array.from(lines, (line, index): DiskStep => ['writeSector', name, index, lineText(line)]);
     return change('write', ['truncate', name], ...writes);
   },
   writeLine(file: unknown, index: number, line: unknown): Promise<void> {
     if (!(Number.isInteger(index) && index >= 0 && index < MAX_LINES))
-      throw new RangeError(`the index of a line must be an integer from 0 to 9,999, not ${formatValue(index)}`);
+      throw limitError(`the index of a line must be an integer from 0 to 9,999, not ${formatValue(index)}`);
     return change('writeLine', ['writeSector', fileName(file), index, lineText(line)]);
   },
   append: (file: unknown, line: unknown): Promise<void> => change('append', ['append', fileName(file), lineText(line)]),

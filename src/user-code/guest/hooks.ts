@@ -14,14 +14,23 @@ const FIRST_CHECK = 4;
 let iterationsLeft = FIRST_CHECK;
 /** The number of bugs that `catch` blocks have received during the current input. */
 let caughtBugs = 0;
+/** The `LoopActivity` of the current input. Instrumented code sets it directly, because calls count against its budget. */
+export const activity = { hasChanged: false, hasIterated: false };
 
 export function resetLoopCount(): void {
   iterationsLeft = FIRST_CHECK;
   caughtBugs = 0;
+  activity.hasChanged = activity.hasIterated = false;
 }
 
 export function onLoop(): void {
   if (--iterationsLeft <= 0) iterationsLeft = checkLimits();
+}
+
+/** Records the last effect of an input. */
+export function reportActivity(): void {
+  if (activity.hasChanged) current.effects.push('["changed"]');
+  else if (activity.hasIterated) current.effects.push('["iterated"]');
 }
 
 /** A longer array could not be filled within the memory limit. */
@@ -134,6 +143,7 @@ export function onExit(method: string, position: Position): void {
 export function onWrite(field: string, position: Position, owner: unknown): void {
   const { node } = current;
   if (node === undefined) return;
+  activity.hasChanged = true;
   if (node.isReplaying || owner !== node.instance) node.hasMutation = true;
   if (!node.isReplaying)
     node.writes.set(field, position !== '' && isInPuzzle(position) ? positionIn(new Error().stack) : position);
@@ -142,5 +152,6 @@ export function onWrite(field: string, position: Position, owner: unknown): void
 /** Records a change of an object, which any field may refer to. */
 export function onMutate(result: unknown): unknown {
   if (current.node !== undefined) current.node.hasMutation = true;
+  activity.hasChanged = true;
   return result;
 }

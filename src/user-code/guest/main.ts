@@ -4,7 +4,7 @@
  */
 import type { Input, Requests } from '../wire';
 import { disk } from './disk';
-import { resetLoopCount } from './hooks';
+import { reportActivity, resetLoopCount } from './hooks';
 import { deliver } from './inputs';
 import { lockDown } from './lockdown';
 import { api, defineModule } from './modules';
@@ -43,6 +43,7 @@ export const guest = {
     } catch (error) {
       fail(error);
     }
+    reportActivity();
     return `[${current.effects.splice(0).join()}]`;
   },
   /** Returns `['ok', result]` or a failure. */

@@ -5,6 +5,7 @@ import type { Signature } from '../wire';
 import { Client, first, Node } from './api';
 import { Refused, Timeout } from './errors';
 import {
+  activity,
   checkIndex,
   checkLength,
   currentCaller,
@@ -97,6 +98,7 @@ export function loadProgram(params: PlainObject): Program {
         result
       ),
       onMutate,
+      activity,
       (result: unknown, method: string, line: number) => (
         lines.areTracked && onExit(method, `${file}:${line}`),
         result

@@ -3,6 +3,7 @@ import type { PlainObject } from '../../base/plain';
 import { defaultDetail } from '../../base/rule-detail';
 import { FIELD_SEPARATOR } from '../wire';
 import type { MissingParts, NodeSnapshot, RulePhase, RuleResult, WorldSnapshot } from '../wire';
+import { limitError } from './errors';
 import { classOf, loadProgram } from './modules';
 import type { Program } from './modules';
 import { definitionOf, located } from './position';
@@ -137,7 +138,7 @@ function memoryJson(id: string, rule: unknown, memory: unknown): string {
     if (json.length > MAX_MEMORY_CHARS) throw new RangeError('it has grown to more than 100,000 characters');
     return json;
   } catch (error) {
-    throw located(new Error(`the memory of the rule ${id}: ${(error as Error).message}`), definitionOf(rule));
+    throw located(limitError(`the memory of the rule ${id}: ${(error as Error).message}`, Error), definitionOf(rule));
   }
 }
 

@@ -1,6 +1,7 @@
 /** The state of a running node, and the recording of its effects. */
 import { ENDLESS } from '../wire';
 import type { Effect, Failure, NodeNames, Position, RoleDescription } from '../wire';
+import { isLimitError, limitError } from './errors';
 import { calleeIn, innermostFrame, isInPuzzle, lines, located, positionIn } from './position';
 import { CIRCULAR, formatValue, Handle, serializeField } from './values';
 import type { Remote } from './values';
@@ -103,7 +104,7 @@ export function emit(node: NodeRuntime, effectOf: () => Effect): void {
   if (node.isReplaying) return;
   try {
     if (current.effects.length > MAX_EFFECTS)
-      throw new RangeError(`${ENDLESS}: it makes more than 10,000 calls in one step`);
+      throw limitError(`${ENDLESS}: it makes more than 10,000 calls in one step`);
     const effect = effectOf();
     emitChanges(node);
     current.effects.push(JSON.stringify(effect));
@@ -168,7 +169,7 @@ function fieldJson(node: NodeRuntime, field: string, fast: string | undefined, w
   if (typeof value === 'boolean' || value === null || Number.isFinite(value)) return String(value);
   try {
     if ((fast?.length ?? (typeof value === 'string' ? value.length : 0)) > MAX_FIELD_CHARS)
-      throw new RangeError(`the field ${field} has grown to more than 100,000 characters`);
+      throw limitError(`the field ${field} has grown to more than 100,000 characters`);
     if (node.role.durable.includes(field)) return serializeField(value, 'durable');
     return fast === undefined || fast.includes('null') ? serializeField(value, 'exact') : fast;
   } catch (error) {
@@ -192,7 +193,8 @@ export function failureOf(error: unknown, fallback = current.node?.entry.positio
   const callee = message === 'not a function' ? calleeIn(error.stack) : undefined;
   if (callee !== undefined) return ['error', position, `${name}: ${callee} is not a function`];
   if (name === 'InternalError') return ['error', position, message, true];
-  return ['error', position, name === 'Error' && message !== '' ? message : `${name}: ${message}`];
+  const text = name === 'Error' && message !== '' ? message : `${name}: ${message}`;
+  return isLimitError(error) ? ['error', position, text, false, true] : ['error', position, text];
 }
 
 /** Records an error, which ends the run. */

@@ -1,6 +1,6 @@
 /** The ways in which a node waits: `this.sleep`, `this.within`, `this.timer` and `this.until`. */
 import { ENDLESS } from '../wire';
-import { isOutcome, Timeout } from './errors';
+import { isOutcome, limitError, Timeout } from './errors';
 import { located } from './position';
 import { callSite, currentNode, emit, fail, request } from './runtime';
 import type { NodeRuntime } from './runtime';
@@ -11,7 +11,7 @@ const MAX_NAME_CHARS = 40;
 
 export function startTimer(name: string, ms: unknown): Promise<void> {
   if (typeof ms !== 'number' || !(ms >= 0 && ms < Infinity))
-    throw new RangeError(`a duration must be 0 or more milliseconds, not ${formatValue(ms)}`);
+    throw limitError(`a duration must be 0 or more milliseconds, not ${formatValue(ms)}`);
   const us = Math.round(ms * 1000);
   const node = currentNode();
   node.zeroDelays = us === 0 ? node.zeroDelays + 1 : 0;
