@@ -54,6 +54,8 @@ export interface Progress {
   readonly seeds?: SeedSample | undefined;
   /** A run has stopped at one of the scenario's `limits`, so the search cannot be complete. */
   readonly isTruncated?: boolean;
+  /** A fault has opened a path, such as a retry, on which some start times were not tried. */
+  readonly hasUntriedRaces?: boolean;
   /** Whether the limits allow any fault, and the activity that lies outside them. */
   readonly hasCandidates: boolean;
   readonly warnings: readonly LimitWarning[];
@@ -132,6 +134,7 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
         extendedUs,
         seeds,
         isTruncated,
+        hasUntriedRaces: mix?.levels.races.hasUntried === true,
         schedules,
         randomSchedules,
         hasMessageFaults,

@@ -20,6 +20,10 @@ import type { IdleState } from './runs/idle-runs';
 import { lengthForActivity, lengthForWaits } from './runs/run-length';
 import { probeLimits } from './limits/probe-limits';
 import { sparseStarts } from './limits/sparse-starts';
+import { faultFreeRace } from './races/fault-free-race';
+import { PathRecorder } from './races/fault-paths';
+import type { FaultPath } from './races/fault-paths';
+import { tryRaces } from './races/path-races';
 import { limitWarnings } from './report/limit-warnings';
 import type { LimitWarning } from './report/limit-warnings';
 import type { SearchFault } from './faults/search-fault';
@@ -35,6 +39,7 @@ export type Task = { readonly kind: 'survey' } | GroupTask | DeepTask;
 /** Plain data, because it may come from a worker thread. */
 export interface TaskResult {
   readonly schedules: number;
+  readonly events: number;
   readonly broken?: Counterexample;
   readonly survey?: Survey;
   readonly warnings?: readonly LimitWarning[];
@@ -49,6 +54,8 @@ export interface TaskResult {
   readonly limitWarning?: LimitWarning | undefined;
   readonly seeds?: SeedSample | undefined;
   readonly repeats?: readonly SeedRepeat[];
+  readonly paths?: readonly FaultPath[];
+  readonly hasUntriedRaces?: boolean;
   readonly idleStates?: readonly IdleState[] | undefined;
   readonly isTruncated?: true;
   readonly hasMessageFaults?: boolean;
@@ -109,6 +116,10 @@ function probesLimits(scenario: Scenario, { faults, variation, part, parts, isSa
   return isOwnCode(scenario) && !isSample && faults.length === 0 && !isVaried(variation) && part === parts - 1;
 }
 
+function recordsPaths({ world }: Scenario, { variesStarts }: Bounds, { faults, isSample }: GroupTask): boolean {
+  return variesStarts === true && world.workload.length > 0 && faults.length === 0 && !isSample;
+}
+
 export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bounds, task: Task): TaskJob {
   const varied = task.kind === 'group' ? withVariation(original, task.variation) : original;
   const scenario = withoutLines(varied);
@@ -119,7 +130,7 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
   const trials = createTrials(varied, goals, idleRuns);
   const followUps = new FollowUps(scenario, task.kind === 'group' ? task.variation : {}, trials, bounds);
   const work = perform();
-  let outcome: Omit<TaskResult, 'schedules'> = {};
+  let outcome: Omit<TaskResult, 'schedules' | 'events'> = {};
   return {
     advance(maxSchedules) {
       for (let i = 0; i < maxSchedules; i++) {
@@ -134,8 +145,14 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
       return trials.count;
     },
     get result() {
-      const { count, hasMessageFaults, isTruncated } = trials;
-      return { schedules: count, hasMessageFaults, ...(isTruncated && { isTruncated: true as const }), ...outcome };
+      const { count, events, hasMessageFaults, isTruncated } = trials;
+      return {
+        schedules: count,
+        events,
+        hasMessageFaults,
+        ...(isTruncated && { isTruncated: true as const }),
+        ...outcome,
+      };
     },
   };
 
@@ -151,6 +168,10 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
       const observations: Observations = { walks: 0, features: new Map(), shapes: [], witnesses: new Map() };
       const trial = yield* searchDeeply(scenario, goals, bounds, task, trials, observations);
       return trial === undefined ? { observations, ...lengthResult(false) } : failureOf(trial);
+    }
+    if (task.races !== undefined) {
+      const ending = yield* tryRaces(original, task.races, task.variation.untilUs, trials, bounds);
+      return typeof ending === 'string' ? { hasUntriedRaces: ending === 'truncated' } : failureOf(ending);
     }
     if (task.repeats === undefined) return yield* performGroup(task);
     const trial = yield* repeatWithSeeds(task.repeats, task.variation, trials);
@@ -179,17 +200,21 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
     }
     // Other seeds get single faults only.
     const recorder = isLast || variation.seed !== undefined ? undefined : createCoverageRecorder();
+    const paths = recordsPaths(scenario, bounds, group)
+      ? new PathRecorder(trials.replay([]).trace, variation)
+      : undefined;
     const onOpenEnded = (trace: Trace): void => {
       if (measuresFaults) neededUs = Math.max(neededUs, lengthForWaits(trace));
     };
     const trial = isSample
       ? yield* sampleGroup(scenario, trials, bounds, group, followUps, onOpenEnded)
-      : yield* searchGroup(scenario, trials, bounds, group, recorder, followUps, onOpenEnded);
-    if (trial !== undefined) return failed(trial);
+      : yield* searchGroup(scenario, trials, bounds, group, { recorder, paths }, followUps, onOpenEnded);
+    if (trial !== undefined) return failed((yield* withoutFault({ variation, ...trial })) ?? trial);
     const limits = probesLimits(scenario, group) ? yield* probeLimits(scenario, goals, bounds) : {};
     if (limits.failure !== undefined) return failed(limits.failure);
     return {
       ...(recorder && { seen: recorder.seen }),
+      ...(paths && { paths: [...paths.paths.values()] }),
       ...(starts && { starts }),
       ...(!isSample && { repeats: followUps.repeats }),
       ...lengthResult(faults.length === 0, neededUs),
@@ -197,6 +222,11 @@ export function startTask(original: Scenario, goals: readonly Goal[], bounds: Bo
       limitWarning: limits.warning,
       idleStates: idleRuns?.learned,
     };
+  }
+
+  function* withoutFault(failure: TrialResult): Generator<void, TrialResult | undefined, void> {
+    if (bounds.prefersNoFault !== true || failure.broken === undefined) return undefined;
+    return yield* faultFreeRace(original, failure.broken.goal, bounds, failure);
   }
 
   /** Returns the start orders next to the run `own`, or a failure with one of them. */

@@ -77,8 +77,12 @@ test('the first pass is reported once, and a search that stops after it is unfin
   const io = { out: () => Promise.resolve(), err: (text: string) => void printed.push(text) };
   const result = await search(scenario, goals, bounds, withFirstPassReport(driver, io));
   expect(printed).toEqual([expect.stringMatching(/^No failure in a sample of .* Pass 2 of 2/)]);
-  const { state, summary } = searchVerdict({ scenario, text: '' }, goals, bounds, result);
-  expect([state, summary[0]]).toEqual(['stopped', expect.stringMatching(/^Unfinished: .*\(pass 1 of 2\)\.$/)]);
+  const { state, summary, details } = searchVerdict({ scenario, text: '' }, goals, bounds, result);
+  expect(details.at(-1)).toMatch(/^For a shorter search/);
+  expect([state, summary[0]]).toEqual([
+    'stopped',
+    expect.stringMatching(/^Unfinished: no failure in a sample .* Pass 2 of 2 stopped after less than a tenth/),
+  ]);
 });
 
 describe('the first pass', { tags: 'slow' }, () => {

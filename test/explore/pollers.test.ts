@@ -65,7 +65,7 @@ test('a failure at the end of a polling run says how long the search waited', ()
   const job = startMinimizing(scenario, found);
   job.advance(Infinity);
   expect(searchFailureText(found, job.smallest)).toMatch(
-    /^job-is-done is broken by 1 fault \(.+\. The search waited 2 min.* of simulated time/,
+    /^job-is-done is broken by 1 fault \(.+\. It is still violated after 2 min.* of simulated time/,
   );
 });
 

@@ -162,7 +162,7 @@ foundBy:
     const { found } = await search(parsed, goals, boundsOf(parsed), driver);
     const stopped = { ...driver, isStopped: () => true };
     const { summary } = await searchOtherRules({ scenario: parsed, text: '' }, goals, found!, stopped);
-    expect(summary).toEqual([expect.stringMatching(/without a verdict on safe\. .*--promise safe\.$/)]);
+    expect(summary).toEqual([expect.stringMatching(/without a verdict on safe\. .*--invariant safe\.$/)]);
   });
 
   test('claims nothing for a search that was stopped', async () => {

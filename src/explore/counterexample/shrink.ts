@@ -11,6 +11,7 @@ import type { Trace } from '../../trace/trace';
 import type { Bounds } from '../faults/candidate';
 import type { Goal } from '../goal';
 import { drawNeighbor } from './neighbors';
+import { faultFreeRace } from '../races/fault-free-race';
 import { Random } from '../random';
 import { tryRun, withoutLines } from '../runs/try-run';
 import type { TrialResult } from '../runs/try-run';
@@ -104,7 +105,14 @@ export function startShrinking(
       yield* untilUnchanged(removeFaults);
       yield* removeEnds(({ kind }) => kind === 'delay');
     } while (yield* findNeighbor());
+    yield* replaceFaultsWithStarts();
     yield* untilUnchanged(simplify);
+  }
+
+  function* replaceFaultsWithStarts(): Generator<void, void, void> {
+    if (bounds === undefined || trace === undefined || best.faults.length === 0) return;
+    const race = yield* faultFreeRace(original, goal, bounds, { trace, variation: best.variation });
+    if (race !== undefined) yield* attempt({ faults: [], variation: race.variation! });
   }
 
   function* untilUnchanged(pass: () => Generator<void, void, void>): Generator<void, void, void> {

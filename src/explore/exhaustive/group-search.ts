@@ -8,6 +8,8 @@ import type { FollowUps } from './follow-ups';
 import type { IdleState } from '../runs/idle-runs';
 import { sparseEnds } from '../limits/sparse-ends';
 import { laterEnds } from './later-ends';
+import type { PathRecorder } from '../races/fault-paths';
+import type { Race } from '../races/race-queue';
 import type { SeedRepeat } from './seed-repeats';
 import { diskVariants } from '../faults/power-cuts';
 import type { SearchFault } from '../faults/search-fault';
@@ -34,6 +36,8 @@ export interface GroupTask {
   readonly denseUs: number;
   /** If set, the task adds no fault, and repeats these schedules instead. */
   readonly repeats: readonly SeedRepeat[] | undefined;
+  /** If set, the task adds no fault, and tries other start times with the faults of these paths instead. */
+  readonly races: readonly Race[] | undefined;
 }
 
 /** The schedules of a task that can be extended, deduplicated by fingerprint. */
@@ -52,7 +56,7 @@ export function* searchGroup(
   trials: Trials,
   bounds: Bounds,
   task: GroupTask,
-  recorder: CoverageRecorder | undefined,
+  { recorder, paths }: { readonly recorder: CoverageRecorder | undefined; readonly paths: PathRecorder | undefined },
   followUps: FollowUps,
   onOpenEnded: (trace: Trace) => void,
 ): Generator<void, TrialResult | undefined, void> {
@@ -80,6 +84,7 @@ export function* searchGroup(
     const origin = `${fault.kind} ${candidate.after}`;
     if (candidate.endsOnly !== true) {
       recorder?.add(openEnded, candidate);
+      paths?.add(openEnded, candidate.after);
       const failure = yield* followUps.examine(openEnded, origin);
       if (failure !== undefined) return failure;
     }
@@ -93,6 +98,7 @@ export function* searchGroup(
       yield;
       if (trialFailed(ended)) return ended;
       recorder?.add(ended, variant);
+      paths?.add(ended, variant.after);
       const failure =
         (yield* followUps.examine(ended, origin)) ?? (yield* refine(variant, ended, prefix, variant.endUs!));
       if (failure !== undefined) return failure;

@@ -1,8 +1,8 @@
 /**
  * Divides the exhaustive search into tasks, and merges their results. All schedules with one fault come first, then all
  * with two, and so on. Within a level, schedules with more new features are extended first. The first level has one
- * group for each start order, run length and seed, and grows as its tasks find more of them. The first pass
- * has its own instance with one level.
+ * group for each start order, run length and seed, and grows as its tasks find more of them. It ends with the
+ * races on the paths that its faults have opened. The first pass has its own instance with one level.
  */
 import { createRowSet } from '../../check/row-set';
 import type { RowSet } from '../../check/row-set';
@@ -13,6 +13,8 @@ import { partOf } from './group-search';
 import type { SeedRepeat } from './seed-repeats';
 import type { GroupTask, TaskCoverage } from './group-search';
 import type { IdleState } from '../runs/idle-runs';
+import { RaceQueue } from '../races/race-queue';
+import type { Race } from '../races/race-queue';
 import { Random } from '../random';
 import type { SearchFault } from '../faults/search-fault';
 import type { TaskResult } from '../task';
@@ -26,6 +28,7 @@ interface Group {
   readonly after: number;
   readonly newFeatures: number;
   readonly repeats?: readonly SeedRepeat[];
+  readonly races?: readonly Race[];
 }
 
 /** The approximate number of schedules in a task. Threads wait for each other if the tasks differ much in size. */
@@ -49,6 +52,7 @@ export class Levels {
   extendedUs: number | undefined;
   /** The length of the longest run of the first pass. */
   sampledUs = 0;
+  readonly races = new RaceQueue();
   private denseUs: number;
   private readonly startOrders = new Set<string>();
   /** The seeds whose groups follow all others of the first level, when the length of the run is known. */
@@ -112,6 +116,7 @@ export class Levels {
       isSample: this.isSample,
       denseUs: Math.max(this.denseUs, this.sampledUs),
       repeats: group.repeats && partOf(group.repeats, slice),
+      races: group.races && partOf(group.races, slice),
     };
   }
 
@@ -125,8 +130,11 @@ export class Levels {
     this.addVariations(result, group);
     if (idleStates.length > 0) this.idleStates = [...this.idleStates, ...idleStates].slice(-MAX_IDLE_STATES);
     for (const repeat of repeats) addTo(this.waitingRepeats, group.variation, repeat);
+    if (result.paths !== undefined) this.races.addPaths(result.paths, result.events);
+    if (group.races !== undefined) this.races.addResult(result.events, result.hasUntriedRaces === true);
     this.merged++;
     if (this.merged === this.groups.length * this.parts.length) this.addLastGroups();
+    if (this.share === 1) this.addRaces();
     this.isFull = this.fingerprints.size + this.startOrders.size > this.maxStoredSchedules;
     if (this.share === 1) this.startNextLevel();
   }
@@ -143,6 +151,12 @@ export class Levels {
       for (const seed of this.waitingSeeds.splice(0)) this.addGroup({ seed, untilUs: this.extendedUs });
     for (const [variation, repeats] of this.waitingRepeats) this.addGroup(variation, repeats);
     this.waitingRepeats.clear();
+  }
+
+  private addRaces(): void {
+    const races = this.races.nextBatch();
+    if (races.length > 0)
+      this.groups.push({ variation: { untilUs: this.extendedUs }, after: 0, newFeatures: 0, races });
   }
 
   private extendRun(neededUs: number): void {

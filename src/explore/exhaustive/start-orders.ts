@@ -12,6 +12,40 @@ import { deadlinesOf, delayToNextOrder, eventKey, repetitionsOf, STEP_KINDS, tim
 import type { TrialResult, Trials } from '../runs/try-run';
 import type { Variation } from '../runs/variation';
 
+/** An operation that moves together with the later ones of its client. */
+export interface Move {
+  readonly client: string;
+  readonly currentUs: number;
+  readonly earliestUs: number;
+  readonly latestUs: number;
+  variationAt(startUs: number): Variation;
+}
+
+export function movesOf(original: Scenario, current: Variation): Move[] {
+  const { workload } = original.world;
+  const untilUs = current.untilUs ?? original.world.untilUs;
+  const startOf = (item: number): number => current.timesUs?.[item] ?? workload[item]!.atUs;
+  return itemsByClient(workload).flatMap((items) =>
+    items.map((item, position): Move => {
+      const { client, atUs } = workload[item]!;
+      const previous = items[position - 1];
+      const currentUs = startOf(item);
+      return {
+        client,
+        currentUs,
+        earliestUs: previous === undefined ? 0 : startOf(previous) + atUs - workload[previous]!.atUs,
+        // The second half of the run is left for the operations to finish.
+        latestUs: Math.max(currentUs, untilUs / 2 - (startOf(items.at(-1)!) - currentUs)),
+        variationAt(startUs) {
+          const timesUs = { ...current.timesUs };
+          for (const each of items.slice(position)) timesUs[each] = startOf(each) + startUs - currentUs;
+          return { ...current, timesUs };
+        },
+      };
+    }),
+  );
+}
+
 /** Yields a trial without faults for each start time that changes the order of the run. `skip` can omit some. */
 export function* otherStarts(
   original: Scenario,
@@ -20,33 +54,27 @@ export function* otherStarts(
   bounds: Bounds,
   skip?: (startUs: number, untilUs: number) => number,
 ): Generator<TrialResult, void, void> {
-  const { workload } = original.world;
   const untilUs = current.untilUs ?? original.world.untilUs;
-  const startOf = (item: number): number => current.timesUs?.[item] ?? workload[item]!.atUs;
-  for (const items of itemsByClient(workload))
-    for (const [position, item] of items.entries()) {
-      const { client, atUs } = workload[item]!;
-      const previous = items[position - 1];
-      const earliestUs = previous === undefined ? 0 : startOf(previous) + atUs - workload[previous]!.atUs;
-      // The second half of the run is left for the operations to finish.
-      const latestUs = Math.max(startOf(item), untilUs / 2 - (startOf(items.at(-1)!) - startOf(item)));
-      for (let us = earliestUs; us <= latestUs;) {
-        const timesUs = { ...current.timesUs };
-        for (const each of items.slice(position)) timesUs[each] = startOf(each) + us - startOf(item);
-        const trial = trials.run([], { ...current, timesUs });
-        yield trial;
-        const nextUs = nextStartUs(trial.trace, client, us, expiriesOf(trial.trace, untilUs, bounds));
-        us = Math.max(nextUs, skip?.(us, untilUs) ?? 0);
-      }
+  for (const move of movesOf(original, current))
+    for (let us = move.earliestUs; us <= move.latestUs;) {
+      const trial = trials.run([], move.variationAt(us));
+      yield trial;
+      const { trace } = trial;
+      const nextOrderUs = us + delayToNextOrder(trace, movedInvocations(trace, move, us));
+      us = Math.max(Math.min(nextOrderUs, nextExpiryUs(trace, us, untilUs, bounds)), skip?.(us, untilUs) ?? 0);
     }
 }
 
-function nextStartUs(trace: Trace, client: string, startUs: number, expiries: readonly Expiry[]): number {
-  const isMoved = (event: number): boolean =>
-    trace.kind[event] === KIND.invoke && trace.t[event]! >= startUs && nodeOf(trace, event) === client;
-  return expiries
+/** Returns a test for the invocations that belong to a move, in a run in which the move starts at `startUs`. */
+export function movedInvocations(trace: Trace, { client }: Move, startUs: number): (event: number) => boolean {
+  return (event) => trace.kind[event] === KIND.invoke && trace.t[event]! >= startUs && nodeOf(trace, event) === client;
+}
+
+/** Returns the first start after an expiry that is pending at `startUs`, or Infinity. */
+export function nextExpiryUs(trace: Trace, startUs: number, untilUs: number, bounds: Bounds): number {
+  return expiriesOf(trace, untilUs, bounds)
     .filter((expiry) => isPending(expiry, startUs))
-    .reduce((us, { dueUs }) => Math.min(us, dueUs + 1), startUs + delayToNextOrder(trace, isMoved));
+    .reduce((us, { dueUs }) => Math.min(us, dueUs + 1), Infinity);
 }
 
 /** A timer or a deadline. Even if it has no effect without faults, it matters whether an operation starts after it. */
@@ -82,7 +110,7 @@ export function orderKey(trace: Trace, untilUs: number, bounds: Bounds): string 
     if (!STEP_KINDS.has(kind) || repetitions[event] === 1) continue;
     const steps = lanes[trace.node[event]!]!;
     steps.push(eventKey(trace, event));
-    if (kind === KIND.deliver) steps.push(`from ${originOf(trace, event)}`);
+    if (kind === KIND.deliver) steps.push(`from ${trace.node[originOf(trace, event)]}`);
     if (kind !== KIND.invoke) continue;
     const expired = expiries.filter(({ dueUs }) => dueUs < trace.t[event]!).length;
     const isIdle = expired > 0 && !expiries.some((expiry) => isPending(expiry, trace.t[event]!));
@@ -91,11 +119,11 @@ export function orderKey(trace: Trace, untilUs: number, bounds: Bounds): string 
   return lanes.join('\n');
 }
 
-/** Returns the lane on which the chain of causes of an event starts. */
-function originOf({ cause, node }: Trace, event: number): number {
+/** Returns the first event in the chain of causes of an event. */
+export function originOf({ cause }: Trace, event: number): number {
   let origin = event;
   while (cause[origin]! >= 0) origin = cause[origin]!;
-  return node[origin]!;
+  return origin;
 }
 
 /** Whether each client's operations are at least as far apart as in the workload, which can rely on these intervals. */

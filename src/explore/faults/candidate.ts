@@ -23,6 +23,8 @@ export interface Bounds {
   readonly varies?: true;
   /** The exhaustive search repeats its schedules for each start order of the operations. */
   readonly variesStarts?: true;
+  /** The failure will not be shrunk, so the search itself checks whether other start times can replace its faults. */
+  readonly prefersNoFault?: true;
   /** The exhaustive search repeats its schedules in a longer run if the code has late timers. */
   readonly extendsRun?: true;
   /** The model is user code, and that code uses its clock. */

@@ -137,16 +137,31 @@ export function repetitionsOf(trace: Trace): Uint8Array {
 /** Pseudo-lanes for events whose order matters across nodes. */
 const [RULES, CLOCKS] = [-1, -2];
 
+/** Marks some events and all that they cause. An event with `isFixed` does not follow its cause. */
+export function withConsequences(
+  trace: Trace,
+  isSelected: (event: number) => boolean,
+  isFixed?: (event: number) => boolean,
+): Uint8Array {
+  const marks = new Uint8Array(trace.length);
+  for (let event = 0; event < trace.length; event++)
+    if ((isSelected(event) || marks[trace.cause[event]!] === 1) && isFixed?.(event) !== true) marks[event] = 1;
+  return marks;
+}
+
 /**
  * Returns the smallest delay of some events, and of all that they cause, that changes the order of the run: one of them
  * passes another step or timer of its node, a deadline, or an event that a rule observes. Infinity if there is none.
  */
-export function delayToNextOrder(trace: Trace, isDelayed: (event: number) => boolean): number {
+export function delayToNextOrder(
+  trace: Trace,
+  isDelayed: (event: number) => boolean,
+  isFixed?: (event: number) => boolean,
+): number {
   const repetitions = repetitionsOf(trace);
-  const delayed = new Uint8Array(trace.length);
+  const delayed = withConsequences(trace, isDelayed, isFixed);
   const points: { readonly lane: number; readonly us: number; readonly event: number }[] = [];
   for (let event = 0; event < trace.length; event++) {
-    if (isDelayed(event) || delayed[trace.cause[event]!] === 1) delayed[event] = 1;
     const [kind, us] = [trace.kind[event]!, trace.t[event]!];
     if (STEP_KINDS.has(kind)) points.push({ lane: trace.node[event]!, us, event });
     if (OBSERVABLE_KINDS.has(kind)) points.push({ lane: RULES, us, event });

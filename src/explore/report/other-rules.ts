@@ -61,13 +61,13 @@ export async function searchOtherRules(
 function unfinishedText(open: readonly Goal[]): string {
   const stopped = `The search stopped without a verdict on ${open.map(goalName).join(', ')}.`;
   const invariant = open.find(({ property }) => property.kind === 'invariant');
-  const alternative = invariant === undefined ? '' : `, or run “faultline explore” with --promise ${invariant.id}`;
+  const alternative = invariant === undefined ? '' : `, or run “faultline explore” with --invariant ${invariant.id}`;
   return `${stopped} Fix the failure first${alternative}.`;
 }
 
 /** Returns the bounds of an exhaustive search up to the level at which the first search ended. */
 function boundsAfter({ bounds: { isDeep: _, varies: __, ...bounds }, complete }: SearchFailure): Bounds {
-  return { ...bounds, faults: Math.min(bounds.faults, complete + 1) };
+  return { ...bounds, prefersNoFault: true, faults: Math.min(bounds.faults, complete + 1) };
 }
 
 /** An error in the code ends every search, whatever its goals are. */

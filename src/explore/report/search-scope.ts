@@ -101,6 +101,19 @@ function seedScope(seeds: SeedSample | undefined): SearchScope {
   return { tried: [tried], notTried: ['other random values'] };
 }
 
+/** Names the changes of `explore` that shorten a search, or returns nothing if it is already minimal. */
+export function shorteningAdvice({ world }: Scenario, bounds: Bounds): string[] {
+  const changes = [
+    ...(bounds.faults > 1 ? [`set \`faults: ${bounds.faults - 1}\``] : []),
+    ...(bounds.only.length > 1 ? ['list fewer kinds of fault in `only`'] : []),
+    ...(bounds.nodes.length > 1 ? ['list fewer `nodes`'] : []),
+    ...(bounds.variesStarts === true && world.workload.length > 0 ? ['remove `startTimes`'] : []),
+  ];
+  if (changes.length === 0) return [];
+  const alternatives = changes.length === 1 ? changes[0]! : `${changes.slice(0, -1).join(', ')}, or ${changes.at(-1)!}`;
+  return [`For a shorter search that covers less, change \`explore\`: ${alternatives}.`];
+}
+
 export function uncheckedRules({ world: { model } }: Scenario, goals: readonly Goal[]): string[] {
   if (model.sources === undefined) return [];
   return model.invariants

@@ -36,21 +36,32 @@ export function violationText(goal: Goal): string {
 
 export function unfinishedText(progress: Progress): string {
   if (progress.isTruncated === true)
-    return 'Unfinished: a run stopped at one of the scenario’s `limits`, so a failure is still possible.';
+    return 'Unfinished: a run stopped at one of the scenario’s `limits`, so a failure is still possible. Raise that limit.';
   const memory = progress.isFull ? ' The exhaustive search reached its memory limit.' : '';
-  return `Unfinished: stopped after ${countText(progress.schedules, 'schedule')}, so a failure is still possible. ${coverageText(progress)}.${memory}`;
+  const schedules = countText(progress.schedules, 'schedule');
+  if (progress.pass !== 2 || progress.complete > 0)
+    return `Unfinished: stopped after ${schedules}, so a failure is still possible. ${coverageText(progress)}.${memory}`;
+  return (
+    `Unfinished: no failure in a sample of ${SAMPLED_FAULTS}. ` +
+    `Pass 2 of 2 stopped after ${shareText(progress.share)} of the other timings (${schedules} in total), so a failure is still possible.${memory}`
+  );
+}
+
+/** The total grows during the search, so a share is only an upper bound. */
+function shareText(share: number): string {
+  if (share < 0.1) return 'less than a tenth';
+  return share < 0.5 ? 'less than half' : 'some';
 }
 
 /**
  * `Tried all single faults, some of the pairs of faults and 500 random schedules`.
  * A total grows during the search, so it has no percentage.
  */
-function coverageText({ pass, faults, complete, randomSchedules }: Progress): string {
+function coverageText({ faults, complete, randomSchedules }: Progress): string {
   const sets = faults === 2 ? 'pairs of faults' : `sets of ${faults} faults`;
-  const singles = pass === 2 ? `a sample of ${SAMPLED_FAULTS} (pass 1 of 2)` : 'some of the single faults';
   const parts = [
     ...(complete === 0 ? [] : [complete === 1 ? 'all single faults' : `all schedules with up to ${complete} faults`]),
-    ...(faults > complete ? [faults === 1 ? singles : `some of the ${sets}`] : []),
+    ...(faults > complete ? [faults === 1 ? 'some of the single faults' : `some of the ${sets}`] : []),
     ...(randomSchedules === 0 ? [] : [countText(randomSchedules, 'random schedule')]),
   ];
   return `Tried ${listText(parts, Infinity)}`;
@@ -101,7 +112,7 @@ export function faultListText(faults: readonly string[]): string {
 function observationText({ observedUs }: ShrinkResult): string {
   if (observedUs === undefined) return '';
   const unitUs = observedUs < 1_000_000 ? 1_000 : 1_000_000;
-  return ` The search waited ${formatTime(observedUs - (observedUs % unitUs))} of simulated time, and the code was still running.`;
+  return ` It is still violated after ${formatTime(observedUs - (observedUs % unitUs))} of simulated time.`;
 }
 
 export function variationText({ seed, untilUs, timesUs }: Variation): string {

@@ -12,7 +12,7 @@ import type { Goal } from '../goal';
 import type { LimitEdit, LimitWarning } from './limit-warnings';
 import type { Progress } from '../plan';
 import type { SearchResult } from '../search';
-import { hasFixedStarts, searchScope, uncheckedRules } from './search-scope';
+import { hasFixedStarts, searchScope, shorteningAdvice, uncheckedRules } from './search-scope';
 import type { SearchScope } from './search-scope';
 import { goalName, unfinishedText } from './summary';
 import { withVariation } from '../runs/variation';
@@ -23,6 +23,8 @@ export interface SearchVerdict extends SearchScope {
   readonly summary: readonly string[];
   /** The scope of the search. */
   readonly details: readonly string[];
+  /** Whether the search has stopped early, so that more time can finish it. */
+  readonly needsTime: boolean;
   readonly warnings: readonly Warning[];
   /** The edit that resolves the first warning, or else varies the start times. */
   readonly edit: LimitEdit | undefined;
@@ -36,6 +38,7 @@ interface Warning {
 }
 
 const VARY_STARTS: LimitEdit = { label: 'Vary Start Times', path: ['explore', 'startTimes'], value: 'any' };
+const UNTRIED_RACES = 'some start times during a retry or a recovery';
 const FIXED_STARTS = 'The start times of the operations were fixed. To vary them, set `startTimes: any` in `explore`.';
 
 /** `reported` also has the goals that an earlier search has broken. */
@@ -51,7 +54,14 @@ export function searchVerdict(
   const hasMessages = progress.hasMessageFaults || !isComplete;
   const scope = searchScope(withVariation(scenario, { untilUs }), goals, bounds, hasMessages, progress.seeds);
   const triedNoFault = isComplete && !progress.hasCandidates;
-  const notTried = [...uncheckedRules(scenario, reported), ...(triedNoFault ? ['any fault'] : scope.notTried)];
+  const movesStarts = bounds.variesStarts === true && scenario.world.workload.length > 0;
+  const hasUntriedRaces = progress.hasUntriedRaces === true || (movesStarts && progress.complete === 0);
+  const needsTime = !isComplete && progress.isTruncated !== true;
+  const notTried = [
+    ...uncheckedRules(scenario, reported),
+    ...(hasUntriedRaces ? [UNTRIED_RACES] : []),
+    ...(triedNoFault ? ['any fault'] : scope.notTried),
+  ];
   const warnings: Warning[] = progress.warnings
     .filter(({ rule }) => reported.every(({ id }) => id !== rule))
     .map((each) => locate(each, text));
@@ -68,7 +78,9 @@ export function searchVerdict(
       ...(covered.length > 0 ? [`Tried: ${covered.join('; ')}.`] : []),
       `Not tried: ${notTried.join('; ')}.`,
       ...(offersStarts ? [FIXED_STARTS] : []),
+      ...(needsTime ? shorteningAdvice(scenario, bounds) : []),
     ],
+    needsTime,
     tried: covered,
     notTried,
     warnings,

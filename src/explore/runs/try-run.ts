@@ -49,6 +49,8 @@ export interface Trials {
   /** Calls `finish`, which advances a run, and checks that run with its final schedule. It need not have ended. */
   follow(finish: () => void, run: FollowedRun): TrialResult;
   readonly count: number;
+  /** The events of all runs, which measure their cost on any machine. */
+  readonly events: number;
   /** Whether a checked run has stopped at a limit of the scenario, so that its rest is unknown. */
   readonly isTruncated: boolean;
   /** Whether a schedule has lost, delayed or duplicated a message. */
@@ -88,12 +90,14 @@ export function createTrials(original: Scenario, goals: readonly Goal[], idleRun
   const header = headerOf(scenario);
   let options: WorldOptions = {};
   let count = 0;
+  let events = 0;
   let isTruncated = false;
   let hasMessageFaults = false;
   let pending: TrialResult | undefined;
   let maxEvents = MIN_IDLE_EVENTS;
   let idle: IdleRuns | undefined;
   const noted = (trial: TrialResult): TrialResult => {
+    events += trial.trace.length;
     if (trial.isPending === true) pending ??= trial;
     return trial;
   };
@@ -163,6 +167,9 @@ export function createTrials(original: Scenario, goals: readonly Goal[], idleRun
     },
     get pending() {
       return pending;
+    },
+    get events() {
+      return events;
     },
     get count() {
       return count;
