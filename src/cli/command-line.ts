@@ -13,7 +13,8 @@ import { explain } from './commands/explain';
 import { explore } from './commands/explore';
 import { exportPlayer } from './commands/export';
 import { cannotReadText, isFileError } from './file-error';
-import { commandHelp, generalHelp } from './help';
+import { commandHelp, generalHelp, usageText } from './help';
+import type { CommandGroup } from './help';
 import { EXIT, inputError, reportError } from './io';
 import type { ExitStatus, Io } from './io';
 import { judge } from './commands/judge';
@@ -27,24 +28,14 @@ import { test } from './commands/test';
 import { clearInputs } from './read-files';
 import { WriteError } from './write-files';
 
-const COMMANDS: readonly Command[] = [
-  models,
-  scenarios,
-  withOutFile(run, 'format'),
-  test,
-  explore,
-  newProtocol,
-  puzzle,
-  judge,
-  diff,
-  withOutFile(convert, 'to'),
-  exportPlayer,
-  explain,
-  check,
-  notes,
-  docs,
-  skill,
+const GROUPS: readonly CommandGroup[] = [
+  { title: 'Run a scenario', commands: [withOutFile(run, 'format'), explain, diff, exportPlayer] },
+  { title: 'Test your own design', commands: [newProtocol, explore, test] },
+  { title: 'Solve a puzzle', commands: [puzzle, judge] },
+  { title: 'Read a recording', commands: [withOutFile(convert, 'to'), check] },
+  { title: 'Look something up', commands: [scenarios, models, notes, docs, skill] },
 ];
+const COMMANDS: readonly Command[] = GROUPS.flatMap(({ commands }) => commands);
 
 /** Runs `faultline` with these arguments. Never rejects. */
 export async function runCommandLine(argv: readonly string[], io: Io): Promise<ExitStatus> {
@@ -66,10 +57,13 @@ export async function runCommandLine(argv: readonly string[], io: Io): Promise<E
 async function runCommand(argv: readonly string[], io: Io): Promise<ExitStatus> {
   const [name, ...rest] = argv;
   if (name === undefined) {
-    io.err(generalHelp(COMMANDS));
+    io.err(generalHelp(GROUPS));
     return EXIT.wrongInput;
   }
-  if (name === '--help' || name === '-h' || name === 'help') return print(io, generalHelp(COMMANDS));
+  if (name === '--help' || name === '-h' || name === 'help') {
+    const topic = rest.find((arg) => !arg.startsWith('-'));
+    return topic === undefined ? print(io, generalHelp(GROUPS)) : runCommand([topic, '--help'], io);
+  }
   if (name === '--version') return print(io, `${version()}\n`);
   const command = COMMANDS.find((each) => each.name === name);
   if (command === undefined) {
@@ -82,7 +76,7 @@ async function runCommand(argv: readonly string[], io: Io): Promise<ExitStatus> 
   const parsed = parseArgs(rest, command.options, command.files);
   if (!('args' in parsed)) {
     reportError(io, parsed.message, parsed.suggestion);
-    io.err(`usage: faultline ${command.usage}\n`);
+    io.err(`${usageText(command)}\n\`faultline help ${name}\` lists the options.\n`);
     return EXIT.wrongInput;
   }
   return command.run(parsed.args, io);

@@ -1,35 +1,72 @@
 /** Generates the help texts from the command definitions. */
 import type { Command } from './command';
+import { COMMAND_EXAMPLES, FIRST_EXAMPLES } from './help-examples';
+import type { Example } from './help-examples';
 
-export function generalHelp(commands: readonly Command[]): string {
-  const width = Math.max(...commands.map(({ name }) => name.length));
+export interface CommandGroup {
+  readonly title: string;
+  readonly commands: readonly Command[];
+}
+
+const MAX_USAGE_CHARS = 100;
+
+export function generalHelp(groups: readonly CommandGroup[]): string {
+  const width = Math.max(...groups.flatMap(({ commands }) => commands.map(({ name }) => name.length)));
   return [
-    'Faultline shows what happens inside distributed systems. It runs scenarios, and it converts, compares and checks traces.',
+    'Faultline shows what happens inside distributed systems.',
     '',
     'usage: faultline COMMAND …',
     '',
-    ...commands.map(({ name, summary }) => `  ${name.padEnd(width)}  ${summary}`),
+    ...groups.flatMap(({ title, commands }) => [
+      `${title}:`,
+      ...commands.map(({ name, summary }) => `  ${name.padEnd(width)}  ${summary}`),
+      '',
+    ]),
+    ...exampleLines(FIRST_EXAMPLES),
+    '`faultline help COMMAND` lists the options. FILE can also be the id of a bundled scenario, or - for standard input.',
+    'The manual has the file format in `faultline docs scenario-format`, and a tutorial in `faultline docs own-protocols`.',
     '',
-    '`faultline COMMAND --help` lists the options. FILE can also be the id of a bundled scenario, or - for standard input.',
-    '`faultline docs` has the manual: `docs scenario-format` for the file format, and `docs own-protocols` to model your own system.',
-    'Exit status: 0 success, 1 an expectation or a check failed, 2 the input is wrong, 70 Faultline has a bug, 74 the output can’t be written.',
+    'Exit status: 0 success, 1 an expectation or a check failed, 2 the input is wrong,',
+    '3 a search is unfinished (only with `--require-complete`), 70 Faultline has a bug, 74 the output can’t be written.',
     '',
   ].join('\n');
 }
 
-export function commandHelp({ usage, summary, details = [], options }: Command): string {
-  const rows = [...options, { name: 'help', summary: 'Print this help.' }].map((option) => ({
-    left: `--${option.name}${'value' in option && option.value !== undefined ? ` ${option.value}` : ''}`,
-    right: option.summary,
-  }));
-  const width = Math.max(...rows.map(({ left }) => left.length));
+export function commandHelp(command: Command): string {
+  const { name, summary, details = [], options } = command;
+  const rows = options.map((option): [string, string] => [
+    `--${option.name}${option.value === undefined ? '' : ` ${option.value}`}`,
+    option.formerName === undefined ? option.summary : `${option.summary} Also: --${option.formerName}.`,
+  ]);
   return [
-    `usage: faultline ${usage}`,
+    usageText(command),
     '',
     summary,
     ...details,
     '',
-    ...rows.map(({ left, right }) => `  ${left.padEnd(width)}  ${right}`),
+    ...exampleLines(COMMAND_EXAMPLES[name]!),
+    'Options:',
+    ...columns([...rows, ['--help', 'Print this help.']]),
     '',
   ].join('\n');
+}
+
+/** Wraps a long usage before an option. */
+export function usageText({ usage }: Command): string {
+  const lines = ['usage: faultline'];
+  const indent = ' '.repeat(lines[0]!.length);
+  for (const [i, part] of usage.split(/ (?=\[--|\| --)/).entries()) {
+    const fits = i === 0 || lines.at(-1)!.length + part.length < MAX_USAGE_CHARS;
+    lines.push(`${fits ? lines.pop()! : indent} ${part}`);
+  }
+  return lines.join('\n');
+}
+
+function exampleLines(examples: readonly Example[]): string[] {
+  return ['Examples:', ...columns(examples.map(([args, purpose]) => [`faultline ${args}`, `# ${purpose}`])), ''];
+}
+
+function columns(rows: readonly (readonly [string, string])[]): string[] {
+  const width = Math.max(...rows.map(([left]) => left.length));
+  return rows.map(([left, right]) => `  ${left.padEnd(width)}  ${right}`);
 }

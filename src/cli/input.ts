@@ -7,6 +7,7 @@ import type { Files } from '../formats/files/folder';
 import { asUtf8 } from '../formats/io/utf16';
 import { decodeUtf8 } from '../base/utf8';
 import { nearest } from '../base/suggest';
+import { isCodePath } from '../scenario/parse/extend';
 import type { Args } from './args';
 import { bundledPath, bundledScenario, gallery } from './bundled';
 import { cannotReadText, isFileError, wildcardHint } from './file-error';
@@ -47,7 +48,7 @@ export function isJoinedInput(names: readonly string[]): boolean {
   return names.length > 1 || isFolder(names[0]!);
 }
 
-function isFolder(path: string): boolean {
+export function isFolder(path: string): boolean {
   try {
     return statSync(path).isDirectory();
   } catch {
@@ -101,7 +102,7 @@ function hasVersionKey(bytes: Uint8Array): boolean {
 
 export function namesScenario({ files }: Args): boolean {
   const input = files.length === 1 ? findInput(files[0]!) : undefined;
-  return input !== undefined && 'path' in input && isScenario(input.path);
+  return input !== undefined && 'path' in input && (isScenario(input.path) || isCodePath(input.path));
 }
 
 function fileAt(path: string): InputLookup | undefined {

@@ -10,9 +10,10 @@ import { parseScenario } from '../scenario/parse/parse';
 import type { Scenario } from '../scenario/scenario';
 import type { Args, Option } from './args';
 import { pathFromWorkingDirectory, scenarioFileAccess } from './files-around';
-import { findInput, readText } from './input';
+import { readText } from './input';
 import { reportError, reportProblems } from './io';
 import type { Io } from './io';
+import { findScenario } from './scenario-beside';
 
 /** The options of every command that runs a scenario. */
 export const SCENARIO_OPTIONS: readonly Option[] = [
@@ -71,7 +72,7 @@ export function draftWithOverrides(source: NamedScenario, io: Io): Draft | undef
 }
 
 function readFile(name: string, io: Io): Omit<NamedScenario, 'overrides'> | undefined {
-  const input = findInput(name);
+  const input = findScenario(name);
   if (!('path' in input)) {
     reportError(io, input.message, input.suggestion);
     return undefined;

@@ -6,6 +6,7 @@ import { Worker } from 'node:worker_threads';
 import type { SearchDriver } from '../explore/search';
 import { SEARCH_THREAD, threadsFor } from '../explore/thread-start';
 import { searchProgressText } from '../explore/report/summary';
+import type { Args } from './args';
 import { printDiagnostic } from './io';
 import type { Io } from './io';
 
@@ -42,4 +43,11 @@ export function withFirstPassReport(driver: SearchDriver, io: Io): SearchDriver 
       printDiagnostic(io, searchProgressText(progress));
     },
   };
+}
+
+/** Returns an error message if the value of `--seconds` is invalid. */
+export function secondsError(args: Args): string | undefined {
+  const seconds = args.value('seconds');
+  if (seconds === undefined || (/^\d{1,6}(?:\.\d+)?$/.test(seconds) && Number(seconds) > 0)) return undefined;
+  return `--seconds must be a number above 0, not "${seconds}"`;
 }

@@ -17,7 +17,8 @@ import type { TestCase } from './test-scenario';
 
 export const EXPLORE_TIMEOUT_SECONDS = 10;
 /** A saved test has no result without its search, so it gets more time. */
-const SAVED_TEST_SECONDS = 60;
+export const SAVED_TEST_SECONDS = 60;
+const LONGER_SEARCH = 'To search longer, run `faultline test --explore` with --seconds N.';
 const REPLAY_PASSES = 'The saved run passes, but the search finds another failing run.';
 
 /** Returns the smallest counterexample, and its scenario file if one can be written. */
@@ -68,7 +69,11 @@ export async function exploredCase(
   const searched = { scenario, text: tested.fileText ?? tested.text };
   if (found === undefined) {
     const verdict = searchVerdict(searched, goals, bounds, result);
-    const message = [...(obsolete === undefined ? [] : [obsolete]), ...verdictLines(verdict)].join('\n');
+    const message = [
+      ...(obsolete === undefined ? [] : [obsolete]),
+      ...verdictLines(verdict),
+      ...(verdict.needsTime ? [LONGER_SEARCH] : []),
+    ].join('\n');
     return verdict.state === 'stopped'
       ? { text, outcome: 'skipped', isUnfinished: true, message }
       : { text, outcome: 'passed', search: verdict.state, message };

@@ -1,6 +1,8 @@
 /** Runs a scenario as a test. Each expectation is a test case, and a failed one reports its causal stack. */
+import { goalForInvariant } from '../explore/goal';
+import { tryRun } from '../explore/runs/try-run';
 import type { CodeProblem } from '../kernel/api/user-code';
-import { expectationText, startJudging } from '../scenario/run/expect';
+import { expectationText, judge, startJudging } from '../scenario/run/expect';
 import type { JudgeJob, ExpectationResult } from '../scenario/run/expect';
 import { startCounting, withSeed } from '../scenario/run/many-runs';
 import { isOverRuns } from '../scenario/run/run-expectations';
@@ -21,7 +23,7 @@ import { uncheckedInvariants } from '../scenario/run/unchecked';
 import { displayedDetail } from '../trace/labels/violation';
 
 export interface TestCase {
-  /** The expectation in scenario syntax, or `RUNS_TO_ITS_END` if the scenario has none. */
+  /** The expectation in scenario syntax, or `RUNS_TO_ITS_END`. */
   readonly text: string;
   readonly at?: Span;
   /** The case is skipped because its search reached the time limit. */
@@ -48,6 +50,14 @@ export interface TestJob {
 }
 
 const RUNS_TO_ITS_END = 'runs to its end';
+const FILE_START: Span = { start: 0, end: 0 };
+/** The expectations of a failure, with their opposites. */
+const OPPOSITES: Partial<Record<Expectation['kind'], string>> = {
+  violated: 'holds',
+  notLinearizable: 'linearizable',
+  notSession: 'session',
+  notIsolation: 'isolation',
+};
 
 export function startTest(scenario: Scenario): TestJob {
   const run = startRun(scenario);
@@ -75,7 +85,7 @@ export function startTest(scenario: Scenario): TestJob {
       }
       const expectation = scenario.expect[cases.length];
       if (expectation === undefined) {
-        if (cases.length === 0) cases.push(endCase(run.world.over));
+        if (cases.length === 0) cases.push(endCase(run.world.over), ...invariantCases(run));
         isDone = true;
         return true;
       }
@@ -116,7 +126,8 @@ export function testScenario(scenario: Scenario): readonly TestCase[] {
  * the first failing seed.
  */
 export function testSeeds(scenario: Scenario, runs: number): readonly TestCase[] {
-  if (runs === 1 || scenario.expect.length === 0) return testScenario(scenario);
+  if (runs === 1) return testScenario(scenario);
+  if (scenario.expect.length === 0) return testWithoutExpectations(scenario, runs);
   const job = startCounting(scenario, runs);
   while (!job.advance(100_000));
   const { expectations, error, seeds } = job.result();
@@ -154,6 +165,37 @@ export function testSeeds(scenario: Scenario, runs: number): readonly TestCase[]
   });
 }
 
+/** Returns the cases of the first seed that fails, or else of the scenario's seed. */
+function testWithoutExpectations(scenario: Scenario, runs: number): readonly TestCase[] {
+  const { seed: ownSeed, model } = scenario.world;
+  const own = testScenario(scenario);
+  if (model.sources === undefined) return own;
+  for (let seed = ownSeed; seed < ownSeed + runs; seed++) {
+    const cases = seed === ownSeed ? own : testScenario(withSeed(scenario, seed));
+    const { error } = cases[0]!;
+    if (error !== undefined) return errorCases(scenario, { ...error, message: `${error.message} (with seed ${seed})` });
+    if (cases.every(({ outcome }) => outcome !== 'failed')) continue;
+    return cases.map((each) =>
+      each.outcome === 'failed' ? { ...each, seed, message: `with seed ${seed}: ${each.message}` } : each,
+    );
+  }
+  return own;
+}
+
+/** A scenario of a user's code that expects nothing must keep all its invariants, as in a search. */
+function invariantCases(run: ScenarioRun): TestCase[] {
+  const { scenario, trace } = run;
+  const { sources, invariants } = scenario.world.model;
+  if (sources === undefined) return [];
+  return invariants.map(({ id }) => {
+    const expectation: Expectation = { kind: 'holds', invariant: id, span: FILE_START };
+    const verdict = judge([expectation], trace)[0]!;
+    const goal = goalForInvariant(scenario, id)!;
+    const recoversLater = !verdict.ok && goal.needsEnd && tryRun(scenario, [], [goal]).broken === undefined;
+    return caseOf(expectation, { ...verdict, ok: verdict.ok || recoversLater }, run);
+  });
+}
+
 function errorCases({ expect }: Scenario, error: CodeProblem): TestCase[] {
   const { file, line, column } = error.location;
   const failure = { outcome: 'failed', message: `${file}:${line}:${column}: error: ${error.message}`, error } as const;
@@ -179,9 +221,16 @@ function caseOf(expectation: Expectation, verdict: ExpectationResult, run: Scena
   return {
     ...common,
     outcome: 'failed',
-    message: failureMessage(expectation, verdict, trace),
+    message: failureMessage(expectation, verdict, trace) + outdatedAdvice(expectation, scenario),
     ...(event < 0 ? {} : { event, past: causalStackOf(trace, event, scenario, sourcesOf(run)) }),
   };
+}
+
+/** A counterexample expects its bug, so it fails once the user has fixed the code. */
+function outdatedAdvice({ kind }: Expectation, { world }: Scenario): string {
+  const opposite = OPPOSITES[kind];
+  if (opposite === undefined || world.model.sources === undefined) return '';
+  return `\nThis file expects a bug. If you have fixed it, delete the file, or replace \`${kind}:\` with \`${opposite}:\` to keep a regression test.`;
 }
 
 function failureMessage({ kind }: Expectation, { event, found, detail }: ExpectationResult, trace: Trace): string {

@@ -57,7 +57,9 @@ describe('a saved test', { tags: 'slow' }, () => {
   test('names the option that finishes an unfinished search', async () => {
     const { name } = await savedTest('unfinished');
     const tested = await withFastClock(() => faultline('test', name, '--set', 'uniqueKey=true'));
-    expect(tested).toMatchObject({ out: expect.stringMatching(/^SKIP/), err: expect.stringContaining('--seconds') });
+    expect(tested).toMatchObject({ out: expect.stringMatching(/^SKIP[^]*--seconds N/) });
+    const longer = await withFastClock(() => faultline('test', name, '--set', 'uniqueKey=true', '--seconds', '999999'));
+    expect(longer.out).toContain('once holds in');
     expect((await faultline('explore', name, '--set', 'uniqueKey=true')).out).toContain('once holds in');
     const explored = await faultline('explore', 'raft-failover', '--seconds', '0.01', '--as-test');
     expect(explored.err).toContain('No test was written');

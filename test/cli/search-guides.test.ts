@@ -28,24 +28,26 @@ test('the poller gets from a starter to its bug, its fix and a passing test', { 
   const code = [...tutorial('Describe your flow'), ...tutorial('State the invariants')].join('\n');
   const withPollEnd = (lines: string): string => code.replace(/.*database\.delete.*\n.*\n/, lines);
   const [search = '', lost = ''] = tutorial('Find the bug');
-  const [save = ''] = tutorial('Save the bug as a test');
   const [reordered = '', twice = '', deduplicated = '', holds = ''] = tutorial('Fix the bug');
   const [runTest = ''] = tutorial('Run the test');
   const [declaration = '', switched = ''] = tutorial('Compare two designs with a switch');
 
   await faultline('new', 'orders', '--from', 'outbox');
   file('orders/orders.ts', code);
-  await expectVerdict(save, 1, lost);
+  await expectVerdict(search, 1, lost);
   expect(await faultline(...argsOf(runTest))).toMatchObject({ status: 1 });
 
   file('orders/orders.ts', withPollEnd(reordered));
   await expectVerdict(search, 1, twice);
 
   file('orders/orders.ts', withPollEnd(deduplicated));
-  expect(await faultline(...argsOf(runTest))).toMatchObject({ status: 0 });
+  expect(await faultline(...argsOf(runTest), '--seconds', '0.1')).toMatchObject({
+    status: 0,
+    out: expect.stringContaining('3 scenarios'),
+  });
 
   file('orders/orders.ts', `import { parameters } from './faultline';\n${declaration}${withPollEnd(switched)}`);
-  await expectVerdict(`${search.trim()} --set deduplicate=true`, 0, holds);
+  await expectVerdict(search, 0, holds);
 });
 
 test('a durable field fixes the register', { tags: 'slow' }, async () => {

@@ -24,9 +24,9 @@ import type { WriteResult } from './explore-output';
 import { pathFromWorkingDirectory } from '../files-around';
 import { EXIT, formatLines, inputError, printDiagnostic } from '../io';
 import type { ExitStatus, Io } from '../io';
-import { SCENARIO_OPTIONS, SCENARIO_USAGE, draftWithOverrides, readScenario } from '../read-scenarios';
+import { SCENARIO_OPTIONS, draftWithOverrides, readScenario } from '../read-scenarios';
 import type { NamedScenario } from '../read-scenarios';
-import { searchDriver, withFirstPassReport } from '../search-driver';
+import { searchDriver, secondsError, withFirstPassReport } from '../search-driver';
 import { scenarioOutError } from '../out-file';
 import { checkNotInput } from '../write-files';
 
@@ -35,12 +35,10 @@ const AS_TEST_HINT =
 
 export const explore: Command = {
   name: 'explore',
-  usage:
-    `explore FILE ${SCENARIO_USAGE} [--faults N] [--seconds N] [--promise ID] ` +
-    `[--only ${EXPLORED_FAULT_KINDS.slice(0, 2).join(',')},…] [--orders] [--workers N] ` +
-    '[--require-complete] [--out FILE] [--as-test] [--json]',
+  usage: 'explore FILE|FOLDER [OPTION…]',
   summary: 'Search for faults that violate an invariant or an expectation, and write them as a scenario.',
   details: [
+    'FILE is a scenario, or your code beside its scenario. FOLDER contains both.',
     'The search tries to violate the properties in `expect:`. If the scenario expects a failure, the search ignores its',
     'faults and looks for the fewest faults with the same failure. It tries all schedules with one fault, then all with',
     'two. Without a number of faults, it also tries random schedules. `faultline docs search` has the kinds of fault.',
@@ -56,7 +54,12 @@ export const explore: Command = {
       summary: `Try only the schedules with up to N faults, and all of them. At most ${MAX_FAULTS}. Default: as in the scenario.`,
     },
     { name: 'seconds', value: 'N', summary: 'Stop after this many seconds. Default: 30.' },
-    { name: 'promise', value: 'ID', summary: 'Try to violate this invariant of the protocol.' },
+    {
+      name: 'invariant',
+      formerName: 'promise',
+      value: 'ID',
+      summary: 'Try to violate this invariant of the protocol.',
+    },
     {
       name: 'only',
       value: 'KINDS',
@@ -91,7 +94,7 @@ export const explore: Command = {
     if ('message' in request) return inputError(io, request.message, request.suggestion);
     checkNotInput(args.value('out'));
     if (args.has('orders'))
-      return exploreOrders(source, args.value('promise'), request.seconds, args, io, (id) =>
+      return exploreOrders(source, args.value('invariant'), request.seconds, args, io, (id) =>
         writeDelays(source, id, request, args, io),
       );
     return exploreFaults(source, file.text, request, args, io);
@@ -111,14 +114,12 @@ function parseRequest(
   args: Args,
   { displayPath, scenario }: NamedScenario,
 ): ExploreRequest | { readonly message: string; readonly suggestion?: string | undefined } {
-  const outError = scenarioOutError(args);
-  if (outError !== undefined) return { message: outError };
+  const optionError = scenarioOutError(args) ?? secondsError(args);
+  if (optionError !== undefined) return { message: optionError };
   const faults = args.value('faults');
   if (faults !== undefined && !(/^\d$/.test(faults) && Number(faults) >= 1 && Number(faults) <= MAX_FAULTS))
     return { message: `--faults must be a number from 1 to ${MAX_FAULTS}, not "${faults}"` };
   const seconds = args.value('seconds') ?? '30';
-  if (!/^\d{1,6}(?:\.\d+)?$/.test(seconds) || Number(seconds) === 0)
-    return { message: `--seconds must be a number above 0, not "${seconds}"` };
   const workers = args.value('workers') ?? String(threadsFor(availableParallelism()));
   if (!/^\d$/.test(workers) || Number(workers) < 1 || Number(workers) > MAX_THREADS)
     return { message: `--workers must be a number from 1 to ${MAX_THREADS}, not "${workers}"` };
@@ -132,7 +133,7 @@ function parseRequest(
       message: `--only cannot have "${invalidKind}"; valid: ${EXPLORED_FAULT_KINDS.join(', ')}`,
       suggestion: nearest(invalidKind, EXPLORED_FAULT_KINDS),
     };
-  const invariantId = args.value('promise');
+  const invariantId = args.value('invariant');
   const ids = scenario.world.model.invariants.map(({ id }) => id);
   const defaults = goalsOf(scenario);
   const invariantGoal = invariantId === undefined ? undefined : goalForInvariant(scenario, invariantId);
@@ -143,7 +144,7 @@ function parseRequest(
     };
   const goals = invariantGoal === undefined ? defaults.goals : [invariantGoal];
   if (goals.length === 0) {
-    const suggestions = scenario.world.model.invariants.map(({ id, summary }) => `\`--promise ${id}\` (${summary})`);
+    const suggestions = scenario.world.model.invariants.map(({ id, summary }) => `\`--invariant ${id}\` (${summary})`);
     return {
       message:
         suggestions.length === 0
@@ -191,9 +192,10 @@ async function exploreFaults(
     const { tried, notTried, warnings } = verdict;
     const rules = goals.map(({ id }) => ({ id, verdict: report.verdict }));
     const result = { ...report, found: null, rules, tried, notTried, warnings };
-    await io.out(json ? `${JSON.stringify(result, null, 1)}\n` : formatLines(verdictLines(verdict)));
+    const longer = verdict.needsTime ? [`To search longer than ${seconds} s, use --seconds N.`] : [];
+    await io.out(json ? `${JSON.stringify(result, null, 1)}\n` : formatLines([...verdictLines(verdict), ...longer]));
     if (ending === 'stopped' && args.has('as-test'))
-      printDiagnostic(io, `No test was written. The time limit was ${seconds} s; raise it with --seconds N.`);
+      printDiagnostic(io, 'No test was written, because no failure was found.');
     return ending === 'stopped' && args.has('require-complete') ? EXIT.unfinished : EXIT.ok;
   }
   if (found.goal !== undefined && found.faults.length > 1) printDiagnostic(io, shrinkingText(found));

@@ -34,7 +34,7 @@ export const newProtocol: Command = {
     const { files, code, scenario } = starter
       ? await starterProject(starter, name, (path) => readUtf8Sync(bundledPath(path)))
       : exampleProject(name);
-    const next = `Edit ${joinPath(folder, code)}, and search for a failure with: faultline explore ${joinPath(folder, scenario)}`;
+    const next = `Edit ${joinPath(folder, code)}, and search for a failure with: faultline explore ${joinPath(folder, scenario)} --as-test`;
     return writeProject(folder, new Map(Object.entries(files)), { last: next }, io);
   },
 };

@@ -3,7 +3,13 @@ import { accessSync, constants, statSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { runScenario } from '../../scenario/run/run';
 import { MAX_RUNS, MAX_SEED } from '../../scenario/schema/limits';
-import { EXPLORE_TIMEOUT_SECONDS, awaitsSearch, exploredCase, searchSecondsOf } from '../../test-runner/explored-case';
+import {
+  EXPLORE_TIMEOUT_SECONDS,
+  SAVED_TEST_SECONDS,
+  awaitsSearch,
+  exploredCase,
+  searchSecondsOf,
+} from '../../test-runner/explored-case';
 import { junitOf } from '../../test-runner/junit';
 import { tapOf } from '../../test-runner/tap';
 import { testSeeds } from '../../test-runner/test-scenario';
@@ -18,9 +24,9 @@ import { EXIT, formatLines, inputError } from '../io';
 import type { Io } from '../io';
 import { needsSearch } from '../needs-search';
 import { namesIn, subfoldersOf } from '../list-folder';
-import { SCENARIO_OPTIONS, SCENARIO_USAGE, draftWithOverrides, readScenario } from '../read-scenarios';
+import { SCENARIO_OPTIONS, draftWithOverrides, readScenario } from '../read-scenarios';
 import { parseRuns } from './run-many';
-import { searchDriver } from '../search-driver';
+import { searchDriver, secondsError } from '../search-driver';
 import { joinPath } from '../paths';
 
 const FORMATS = ['text', 'tap', 'junit'] as const;
@@ -29,11 +35,12 @@ const SKIPPED_FOLDERS = new Set(['node_modules', '.git', 'dist']);
 
 export const test: Command = {
   name: 'test',
-  usage: `test [FILE|FOLDER…] ${SCENARIO_USAGE} [--format ${FORMATS.join('|')}] [--seeds N] [--explore] [--require-complete]`,
+  usage: 'test [FILE|FOLDER…] [OPTION…]',
   summary: 'Run scenarios as tests. Each expectation is a test case.',
   details: [
     'Without FILE or FOLDER, it runs every *.scenario.yaml in the current folder and below. A failure lists the events',
     'that led to it. `tap` (version 14) and `junit` are reports for continuous integration.',
+    'A scenario of your own code without `expect` must keep all its invariants.',
     'A regression test with `foundBy` repeats that search if its own run passes.',
     '',
     'Exit status: 0 all expectations are met, 1 some are not, 2 a file is wrong or there is none,',
@@ -49,7 +56,12 @@ export const test: Command = {
     },
     {
       name: 'explore',
-      summary: `Also look for a failure in each scenario that has \`explore:\`, for up to ${EXPLORE_TIMEOUT_SECONDS} seconds.`,
+      summary: 'Also look for a failure in each scenario that has `explore:`.',
+    },
+    {
+      name: 'seconds',
+      value: 'N',
+      summary: `The time limit of each search. Default: ${EXPLORE_TIMEOUT_SECONDS}, or ${SAVED_TEST_SECONDS} for a regression test.`,
     },
     { name: 'require-complete', summary: 'Exit with 3 if a search stops before it has tried all schedules.' },
   ],
@@ -59,6 +71,8 @@ export const test: Command = {
     const runs = parseRuns(args.value('seeds') ?? '1');
     if (runs === undefined)
       return inputError(io, `--seeds must be a number from 1 to ${MAX_RUNS}, not "${args.value('seeds')}"`);
+    const optionError = secondsError(args);
+    if (optionError !== undefined) return inputError(io, optionError);
     const paths = args.files.length === 0 ? ['.'] : args.files;
     const files = [...new Set(paths.flatMap((name) => (isReadableFolder(name) ? findScenarioFiles(name) : [name])))];
     if (files.length === 0) return inputError(io, `there is no *.scenario.yaml in ${paths.join(', ')}`);
@@ -102,11 +116,15 @@ async function testFile(name: string, runs: number, args: Args, io: Io): Promise
     const draft = draftWithOverrides(source, collector);
     if (draft === undefined) return fail(errors.at(-1)!);
     const replay = isCounterexample ? runScenario(scenario).trace : undefined;
-    cases.push(await exploredCase({ ...draft, fileText: text, replay }, searchDriver(io, searchSecondsOf(scenario))));
+    const seconds = Number(args.value('seconds') ?? searchSecondsOf(scenario));
+    cases.push(await exploredCase({ ...draft, fileText: text, replay }, searchDriver(io, seconds)));
   }
-  if (isCounterexample && cases.some(({ isUnfinished }) => isUnfinished))
-    io.err(`${displayPath}: note: To finish this search, run \`faultline explore\` on the file with --seconds N.\n`);
-  if (needsSearch(scenario) && !isCounterexample && !args.has('explore'))
+  if (
+    needsSearch(scenario) &&
+    !isCounterexample &&
+    !args.has('explore') &&
+    cases.every(({ outcome }) => outcome !== 'failed')
+  )
     io.err(`${displayPath}: note: This test does not search for faults; add --explore.\n`);
   const pathOf = (included: string): string => pathFromWorkingDirectory(source, included);
   return testedFile(displayPath, pathOf, text, scenario, cases, (performance.now() - startMs) / 1000);

@@ -98,8 +98,10 @@ async function runOne(
   for (const [i, test] of cases.entries()) {
     const child = item.children.get(`${item.id}#${i}`);
     if (child !== undefined && !isSelected(child)) continue;
+    // The cases of a scenario without expectations have no items, so the scenario opens at the first failure.
+    if (test.event !== undefined && (child !== undefined || !hasFailed))
+      tree.failures.set((child ?? item).id, test.event);
     hasFailed ||= test.outcome === 'failed';
-    if (child !== undefined && test.event !== undefined) tree.failures.set(child.id, test.event);
     const message = test.outcome === 'failed' ? messageOf(test, item.uri!, read) : undefined;
     if (message !== undefined && child === undefined) failed.push(message);
     if (child !== undefined) reportOutcome(run, child, test, message);

@@ -1,0 +1,46 @@
+/** Finds the scenario that the user means by a file of code, or by its folder. */
+import { existsSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
+import { isCodePath } from '../scenario/parse/extend';
+import { listText } from '../trace/labels/wording';
+import { findInput, isFolder } from './input';
+import type { InputLookup } from './input';
+import { namesIn } from './list-folder';
+import { joinPath } from './paths';
+
+const SUFFIX = '.scenario.yaml';
+const MAX_NAMED_SCENARIOS = 5;
+
+/** Like `findInput`, but `orders` and `orders/orders.ts` also resolve to `orders/orders.scenario.yaml`. */
+export function findScenario(name: string): InputLookup {
+  if (isFolder(name)) return scenarioInFolder(name);
+  if (!isCodePath(name) || !existsSync(name)) return findInput(name);
+  const scenario = scenarioNameOf(name);
+  if (existsSync(scenario)) return findInput(scenario);
+  return {
+    message: `${name} is code, and has no ${basename(scenario)} beside it${choiceText(scenariosIn(dirname(name)))}`,
+  };
+}
+
+/** Counterexamples and saved tests share the folder, but only the main scenario has the name of its code. */
+function scenarioInFolder(folder: string): InputLookup {
+  const all = scenariosIn(folder);
+  const namesOfCode = namesIn(folder).filter(isCodePath).map(scenarioNameOf);
+  const main = all.filter((path) => namesOfCode.includes(basename(path)));
+  const candidates = main.length > 0 ? main : all;
+  if (candidates.length === 1) return findInput(candidates[0]!);
+  return { message: `${folder} is a folder${all.length === 0 ? ` without a *${SUFFIX}` : choiceText(candidates)}` };
+}
+
+function scenarioNameOf(code: string): string {
+  return code.replace(/\.\w+$/, SUFFIX);
+}
+
+function scenariosIn(folder: string): string[] {
+  const names = namesIn(folder).filter((name) => name.endsWith(SUFFIX));
+  return names.sort().map((name) => joinPath(folder, name));
+}
+
+function choiceText(scenarios: readonly string[]): string {
+  return scenarios.length === 0 ? '' : `; name one of these scenarios: ${listText(scenarios, MAX_NAMED_SCENARIOS)}`;
+}
