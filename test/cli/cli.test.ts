@@ -385,7 +385,7 @@ describe('run', () => {
       'run cannot write .html; use .svg, .json, .jsonl or .mmd, or `faultline export`',
     ],
     [['explore', 'reply-lost', '--out', 'a.svg'], '--out is for a scenario, not for .svg; use .scenario.yaml'],
-    [['run', 'media'], 'media is a folder'],
+    [['run', 'media'], 'media is a folder without a *.scenario.yaml'],
     [['run', 'reply-lost', '--sed', '3'], 'unknown option --sed (did you mean --seed?)'],
     [['run', 'reply-lost', '-v'], 'unknown option -v'],
     [['run', 'reply-lost', '--seed'], '--seed needs a value: --seed N'],
@@ -410,7 +410,7 @@ describe('run', () => {
     [['models', '--json=yes'], '--json takes no value'],
     [
       ['rnu'],
-      'unknown command "rnu"; valid: models, scenarios, run, test, explore, new, puzzle, judge, diff, convert, export, explain, check, notes, docs, skill (did you mean run?)',
+      'unknown command "rnu"; valid: run, explain, diff, export, new, explore, test, puzzle, judge, convert, check, scenarios, models, notes, docs, skill (did you mean run?)',
     ],
   ])('rejects %j', async (args, message) => {
     const { status, out, err } = await faultline(...args);

@@ -32,6 +32,8 @@ export const STOPPED_INTERVALS = 12;
 /** An event that has a new value more often than this generates its values, such as IDs. */
 const MAX_NEW_VALUES = 8;
 const MAX_EVENTS = 40_000;
+/** Each change of a growing list records the whole list. This many of its values cost as much as one event. */
+const VALUES_PER_EVENT = 64;
 const STEPS_PER_SLICE = 100;
 
 export class LoopRun {
@@ -43,6 +45,10 @@ export class LoopRun {
   private readonly iterations: number[] = [];
   /** The number of events up to the last input, or the last step that may have changed any state of the code. */
   private lastChange = 0;
+  /** The sends whose messages are in flight, unless a paused node holds them. */
+  private inFlight: number[] = [];
+  private readonly pausedNodes = new Set<string>();
+  private values = 0;
   private runningTimers: number[] = [];
   /** The events that follow a timer, by role, kind and label, and then by the shape of each value in their payload. */
   private readonly events = new Map<string, Map<string, number[]>>();
@@ -59,11 +65,18 @@ export class LoopRun {
     return this.world.over !== undefined;
   }
 
+  /** The work so far, in events. */
+  get cost(): number {
+    return this.trace.length + this.values / VALUES_PER_EVENT;
+  }
+
   /** Whether all loops repeat without changing any state, so that none can count. clock-probes.ts covers their clocks. */
   get isEndless(): boolean {
     const { runningTimers, iterations, lastChange } = this;
-    const repeats = (timer: number): boolean => timer >= lastChange && iterations[timer]! > STOPPED_INTERVALS;
-    return this.world.nowUs > this.spec.untilUs && runningTimers.length > 0 && runningTimers.every(repeats);
+    if (this.world.nowUs <= this.spec.untilUs || runningTimers.length === 0) return false;
+    const repeats = (event: number): boolean => event >= lastChange && iterations[event]! > STOPPED_INTERVALS;
+    // A loop that awaits a response may have no timer.
+    return runningTimers.every(repeats) && this.inFlight.every(repeats);
   }
 
   /** The fields of all nodes, without their numbers. */
@@ -82,7 +95,8 @@ export class LoopRun {
       this.runningTimers.length > 0 &&
       this.runningTimers.every((timer) => depths[timer]! >= reached + 2 * attempts);
     const endEvents = Math.min(maxEvents, MAX_EVENTS);
-    for (let steps = 1; !isObserved() && !this.isEndless && world.log.length < endEvents && step(world); steps++) {
+    for (let steps = 1; !isObserved() && !this.isEndless && this.cost < endEvents && step(world); steps++) {
+      this.readMessages();
       this.readActivity();
       this.readStep();
       if (steps % STEPS_PER_SLICE === 0) yield;
@@ -118,6 +132,18 @@ export class LoopRun {
     return [...changed].sort((a, b) => a - b).flatMap((event) => this.changeAt(event, lastInputUs) ?? []);
   }
 
+  private readMessages(): void {
+    const { trace, pausedNodes } = this;
+    for (let event = this.depths.length; event < trace.length; event++) {
+      if (trace.kind[event] === KIND.send) this.inFlight.push(event);
+      else if (trace.kind[event] === KIND.pause) pausedNodes.add(nodeOf(trace, event));
+      else if (trace.kind[event] === KIND.resume) pausedNodes.delete(nodeOf(trace, event));
+    }
+    this.inFlight = this.inFlight.filter(
+      (send) => trace.partner[send]! < 0 && !pausedNodes.has((trace.detail(send) as EventDetails['send']).to),
+    );
+  }
+
   private readActivity(): void {
     const { trace, iterations } = this;
     const first = iterations.length;
@@ -142,8 +168,9 @@ export class LoopRun {
       // Workers can take over each other's jobs, which is no change of a loop.
       const key = `${roleOf(trace, event)} ${kind} ${withoutDigits(labelOf(trace, event))}`;
       if (!this.events.has(key)) this.events.set(key, new Map());
-      for (const shape of new Set(['', ...shapesOf(payloadOf(trace, event))]))
-        addTo(this.events.get(key)!, shape, event);
+      const shapes = shapesOf(payloadOf(trace, event));
+      this.values += shapes.length;
+      for (const shape of new Set(['', ...shapes])) addTo(this.events.get(key)!, shape, event);
     }
     // An overdue timer belongs to a node that has crashed or is paused.
     this.runningTimers = this.runningTimers.filter(
