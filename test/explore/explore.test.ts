@@ -303,7 +303,7 @@ test.each([1, 2, 5])(
     const threads = Array.from({ length: count }, (_, number): Thread => {
       let onMessage: (result: TaskResult) => void = () => {};
       const done: TaskResult[] = [];
-      const serve = serveSearch((result) => done.push(structuredClone(result)), MODELS);
+      const serve = serveSearch((result) => done.push(structuredClone(result as TaskResult)), MODELS);
       const respondAfter = (ticks: number): void =>
         void Promise.resolve().then(() => (ticks > 0 ? respondAfter(ticks - 1) : onMessage(done.shift()!)));
       return {
