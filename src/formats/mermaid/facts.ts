@@ -22,7 +22,6 @@ import { quorumChanges, quorumRowAt } from '../../trace/quorums/quorum-changes';
 import { KIND } from '../../trace/trace';
 import type { MessageLine } from './arrows';
 import type { ClockText } from './clocks';
-import { settingOf } from './heads';
 import type { Fact, Paragraph } from './note-text';
 import { isFault, periodFacts } from './period-facts';
 import { valueTexts } from './values';
@@ -152,7 +151,7 @@ function isShownLater(frame: TextFrame, event: number, ringed: number): boolean 
 /** Returns '' if an event needs no label on its lane. */
 function labelOf(frame: TextFrame, event: number, arrowTexts: ReadonlyMap<number, readonly string[]>): string {
   const { scene } = frame;
-  if (hasOwnLine(scene, event) || isShownByHead(scene, event)) return '';
+  if (hasOwnLine(scene, event)) return '';
   const arrowsAtMark = (): string[] => markAt(frame, event).flatMap((each) => arrowTexts.get(each) ?? []);
   const label = markLabel(frame, event, arrowsAtMark, MAX_TEXT_CHARS);
   if (label === undefined) return '';
@@ -163,11 +162,6 @@ function labelOf(frame: TextFrame, event: number, arrowTexts: ReadonlyMap<number
 function hasOwnLine({ columns }: Scene, event: number): boolean {
   const kind = columns.kind[event]!;
   return isMessageEvent(kind) || isPartitionOrHeal(kind);
-}
-
-function isShownByHead(scene: Scene, event: number): boolean {
-  const setting = settingOf(scene, scene.columns.node[event]!);
-  return setting !== undefined && setting === scene.details.description(event);
 }
 
 function signOf(scene: Scene, event: number): string {

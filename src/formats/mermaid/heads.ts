@@ -1,10 +1,9 @@
 /** The participants of a sequence diagram: the name and the subtitle of each lane. */
 import { displayWidth } from '../../base/text';
-import { headFacts, stillTime } from '../../diagram/content/head-facts';
+import { headFacts, settingOf, stillTime } from '../../diagram/content/head-facts';
 import { isEvident, laneName, laneNameLines } from '../../diagram/content/lane-names';
 import { nodesIn } from '../../diagram/content/text-frame';
 import type { TextFrame } from '../../diagram/content/text-frame';
-import type { Scene } from '../../diagram/scene/scene';
 import { nodesAt } from '../../diagram/structure/lane-list';
 
 /** A longer name is reduced to the part that distinguishes it. */
@@ -28,11 +27,4 @@ export function headsOf(frame: TextFrame): string[][] {
     if (subtitles.length === 0 && needsRole) subtitles.push(`(${role})`);
     return [name, ...subtitles];
   });
-}
-
-/** Returns the setting that the model declares for a node's role, such as an isolation level. */
-export function settingOf({ columns, info }: Scene, node: number): string | undefined {
-  const settings = info.header.show?.settings ?? {};
-  const role = columns.nodes[node]?.role ?? '';
-  return Object.hasOwn(settings, role) ? settings[role] : undefined;
 }

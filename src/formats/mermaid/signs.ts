@@ -9,7 +9,6 @@ import type { ValueColours } from '../../diagram/content/value-colours';
 import type { Scene } from '../../diagram/scene/scene';
 import type { SequenceSigns } from '../../diagram/content/sequence/signs';
 import { KIND } from '../../trace/trace';
-import { settingOf } from './heads';
 import { isLine } from './statements';
 import type { Arrow, Note, SequenceContent } from './statements';
 
@@ -21,7 +20,7 @@ export function signsOf(frame: TextFrame, { ring, statements }: SequenceContent,
     hasPresentHeads: whole.info.header.seed !== undefined && whole.info.comparison === undefined,
     heads: nodesIn(frame).map((node) => {
       const { colour, icon } = headFacts(whole, node, stillTime(frame));
-      return { colour, icon, node, setting: settingOf(whole, node) };
+      return { colour, icon, node };
     }),
     colours: lines.map((line) => (line.is === 'arrow' ? arrowColour(whole, line) : noteColour(whole, values, line))),
     frameLabels: statements.flatMap((statement) => (statement.is === 'block' ? (statement.label ?? []) : [])),

@@ -16,7 +16,7 @@ export interface Show {
    */
   readonly bands?: { readonly [role: string]: BandShow };
   /**
-   * For each role: a setting that applies to the whole run, such as an isolation level. A sequence diagram has it in
+   * For each role: a setting that applies to the whole run, such as an isolation level. Each view has it in
    * the head of the lane, instead of a label with the same text.
    */
   readonly settings?: { readonly [role: string]: string };

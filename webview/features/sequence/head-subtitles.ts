@@ -16,15 +16,12 @@ export interface Subtitle {
   readonly tooltip: SVGElement;
 }
 
-/** Returns the facts of each lane at the current step. A setting, such as an isolation level, replaces a fixed role. */
+/** Returns the facts of each lane at the current step. */
 export function presentFacts(store: Store, run: Run, heads: SequenceSigns['heads']): HeadFacts[] {
   const { columns } = run;
   const last = Math.min(store.endOf(store.step), run.seenBy?.event ?? Infinity, columns.length - 1);
   const time = stepTime(run, { columns, spacing: 'even', moments: store.visible.moments }, last);
-  return heads.map(({ node, setting }) => {
-    const facts = headFacts(run, node, time);
-    return setting !== undefined && facts.role === facts.kind ? { ...facts, role: setting } : facts;
-  });
+  return heads.map(({ node }) => headFacts(run, node, time));
 }
 
 export function writeSubtitles(subtitles: readonly Subtitle[], lanes: readonly HeadFacts[]): void {

@@ -17,8 +17,6 @@ export interface SequenceSigns {
 
 interface SequenceHead extends Pick<HeadFacts, 'colour' | 'icon'> {
   readonly node: number;
-  /** Such as an isolation level. */
-  readonly setting: string | undefined;
 }
 
 export interface SequenceResult {
