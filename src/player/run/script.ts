@@ -55,7 +55,7 @@ export function describeStep(
   return describeStop(script, stop, events.findLast((event) => event <= asked.lastShown) ?? asked.lastShown);
 }
 
-export function scriptNote({ run, steps, stepOf }: OpenRun, note: Note, hasEnding: boolean): ScriptNote<Note> {
+export function scriptNote({ run, steps, stepOf }: OpenRun, note: Note, hasEnding = false): ScriptNote<Note> {
   const numbering = { first: stepOf(run.start ?? -1), ending: hasEnding ? steps.length - 1 : undefined, stepOf };
   return scriptNoteOf(note, note.byline === undefined ? 'note' : 'card', numbering);
 }
