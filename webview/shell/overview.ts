@@ -3,6 +3,7 @@
  * a fixed number of bins and binary search, so the cost hardly depends on the length of the trace.
  */
 import { render, svg } from 'lit';
+import { hasAuthoredCrosses } from '../../src/trace/authored';
 import { isEventInFocus } from '../../src/trace/span-report/focus';
 import type { Run, Store } from '../store/store';
 import type { PairedSteps } from '../store/steps/paired-steps';
@@ -37,6 +38,8 @@ export function createOverview(store: Store): Part & { readonly element: SVGElem
       [renderedKey, renderedSteps] = [key, source];
       if (pairedSteps !== undefined) return void render(differenceTicks(pairedSteps), element);
       if (stops !== undefined) return void render(stopTicks(stops), element);
+      // An author's cross can be an error response, and such a diagram has no other faults.
+      if (run !== undefined && hasAuthoredCrosses(run.info.header)) return void render('', element);
       if (run !== undefined && recordingSteps !== undefined)
         return void render(faultTicks(run, recordingSteps), element);
       render(run === undefined || steps !== undefined ? '' : ticks(run), element);

@@ -73,6 +73,14 @@ test('draws all branches in their frames, below the shapes and boxes of the part
   await expect.poll(sent('showExecution')).toEqual([{ type: 'showExecution', execution: 2 }]);
 });
 
+test('the slider does not mark a cross as a fault, but N goes to it', async () => {
+  view = await stage.open({ mermaid: BRANCHES, first: true, query: '&story' });
+  await expect.poll(textOf('.where .index')).toBe('Step 1 of 3');
+  await view.page.keyboard.press('n');
+  await expect.poll(textOf('.step-text .words')).toContain('The arrow ends in a cross.');
+  expect(await view.page.locator('.overview .faults').count()).toBe(0);
+});
+
 test('derives no causes from all branches, and requests an execution for another view', async () => {
   view = await stage.open({ mermaid: BRANCHES, first: true, query: '&story' });
   await view.tab('Why');
