@@ -80,3 +80,44 @@ test('draws a cross, a group and an unlabelled arrow without words of its own', 
   expect(printout.replace(/<[^>]*>/g, ' ')).not.toMatch(/lost|message|EEEEEE/);
   expect(captionsOf(deck.pages[0]!)[0]).toBe('Group “Copy”: a sends “busy” to b. The arrow ends in a cross.');
 });
+
+const notesWith = (language: string, text: string) => deckOf({ 'a.md': `# Flow\n\n~~~${language}\n${text}\n~~~` });
+const ALTERNATIVES = 'alt yes\na -> b : commit\nelse no\na -> b : abort\nend';
+
+test.each([
+  ['plantuml', `@startuml\n${ALTERNATIVES}\n@enduml`],
+  ['puml', ALTERNATIVES],
+])('a %s block has a page for each execution', async (language, text) => {
+  const { deck, warnings } = await notesWith(language, text);
+  expect(warnings).toEqual([]);
+  expect(deck.pages.map(captionsOf)).toEqual([
+    ['Case “yes”: a sends “commit” to b.'],
+    ['Case “no”: a sends “abort” to b.'],
+  ]);
+});
+
+test.each([
+  'class Order\nOrder --> Item',
+  '[*] --> Idle\nIdle --> Busy',
+  '[Web] --> [Store]',
+  'actor a\na --> (Pay)',
+  'actor a',
+  '',
+])('another PlantUML diagram stays text, with a notice: %j', async (text) => {
+  const { pages } = (await notesWith('plantuml', `@startuml\n${text}\n@enduml`)).deck;
+  expect(pages.map(({ run }) => run)).toEqual([undefined]);
+  expect(pages[0]!.omissions).toEqual([expect.stringContaining('A PlantUML diagram is shown as its source')]);
+});
+
+test.each([
+  ['par', 'and'],
+  ['critical', 'option'],
+])('the second branch of %s does not read as a nested block', async (keyword, divider) => {
+  const { deck } = await notesWith(
+    'mermaid',
+    `sequenceDiagram\n${keyword} one\na->>b: x\n${divider} two\na->>b: y\nend`,
+  );
+  const printout = runToEnd(handoutOf(deck));
+  expect(printout).toContain(`${keyword} [one]`);
+  expect(printout).toContain(`${divider} [two]`);
+});

@@ -1,6 +1,5 @@
 /** Builds the pages of a Markdown document. */
 import type { Problem } from '../../base/problem';
-import { formatById } from '../../formats/formats';
 import { MODELS } from '../../models/registry';
 import { slugOf } from '../../notes/markdown/anchors';
 import { parseBlock, resolveBlockRange } from '../../notes/user/block';
@@ -19,6 +18,8 @@ import type { Html, Note, Page, Question } from '../deck';
 import { PageError } from '../run/embed-run';
 import type { LoadedRun } from '../environment';
 import { paragraphHtml } from '../html/html';
+import { readDiagram, sourceNoticesOf } from './diagram-block';
+import type { DiagramBlock } from './diagram-block';
 import { readMarkdown } from './markdown-source';
 import type { MarkdownSource } from './markdown-source';
 import type { RunReference, Section } from './outline';
@@ -147,10 +148,7 @@ async function addSection(document: Document, section: Section, sectionTitle: st
     if (isContinued && run === undefined && leaves.length === 0) continue;
     if (!belongsToPrevious({ ...slide, leaves })) await addDiagramsBefore(document, shownEnd);
     const html = leavesHtml(leaves, targets);
-    const hasMermaid = leaves.some(({ block }) => block.kind === 'code' && block.language === 'mermaid');
-    const omissions = hasMermaid
-      ? ['A Mermaid diagram is shown as its source, because only sequence diagrams are drawn.']
-      : [];
+    const omissions = sourceNoticesOf(leaves.map(({ block }) => block));
     // A run has its own title, unless it follows a heading directly or is the first below the section's heading.
     const isHeaded = title === sectionTitle ? slide === firstRun && section.title !== '' : !isContinued;
     if (run === undefined) list.add({ id: slugOf(title), title, html, omissions, isContinued });
@@ -253,7 +251,8 @@ async function load({ list, file, outside }: Document, reference: RunReference):
   };
   switch (reference.kind) {
     case 'mermaid':
-      return { loaded: readMermaid(reference.text) };
+    case 'plantuml':
+      return { loaded: loadDiagram(reference) };
     case 'picture':
       return loadLinked(reference.scenario, reference.address);
     case 'link': {
@@ -281,11 +280,8 @@ function runInline(text: string): LoadedRun {
   return { trace, draft: opened.draft, notes: pinNotes(opened.draft.scenario, trace).notes };
 }
 
-function readMermaid(text: string): LoadedRun {
-  const reader = formatById('mermaid')!.read!({ fileName: 'Sequence diagram', isWhole: true });
-  reader.feed(text);
-  reader.finish();
-  while (!reader.step());
+function loadDiagram(diagram: DiagramBlock): LoadedRun {
+  const reader = readDiagram(diagram);
   const error = firstError(reader.problems);
   if (error !== undefined) throw new PageError(`a Mermaid diagram has an error: ${error}`);
   return firstExecution({ trace: reader.trace, notes: [], missing: reader.holes });

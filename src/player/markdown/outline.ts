@@ -3,6 +3,8 @@ import { inlineText, isSpace } from '../../notes/markdown/inline';
 import { BLOCK_LANGUAGE } from '../../notes/user/block';
 import { runLinkOf } from '../../notes/user/run-link';
 import type { Block, Inline } from '../../rpc/messages';
+import { sequenceDiagramOf } from './diagram-block';
+import type { DiagramBlock } from './diagram-block';
 import { leavesOf, partsOf } from './leaves';
 import type { Container, Leaf } from './leaves';
 import type { Pictures } from './pictures';
@@ -22,9 +24,10 @@ export type RunReference = {
   /** The block of the document that embeds the run. */
   readonly source?: Block;
 } &
-  /** A `faultline` block, or a Mermaid sequence diagram. */
+  /** A `faultline` block, or a sequence diagram. */
   (
-    | { readonly kind: 'block' | 'mermaid'; readonly text: string }
+    | { readonly kind: 'block'; readonly text: string }
+    | DiagramBlock
     | { readonly kind: 'link'; readonly path: string; readonly fragment: string }
     /** The picture that *Insert Diagram* wrote. */
     | { readonly kind: 'picture'; readonly address: string; readonly scenario: string }
@@ -91,8 +94,7 @@ function splitOffRuns(leaf: Leaf, pictures: Pictures): (Leaf | RunReference)[] {
 
 function runOf(block: Block): RunReference | undefined {
   if (block.kind === 'code' && block.language === BLOCK_LANGUAGE) return { kind: 'block', text: block.text };
-  if (block.kind === 'code' && block.language === 'mermaid' && /^\s*sequenceDiagram\b/m.test(block.text))
-    return { kind: 'mermaid', text: block.text };
+  if (block.kind === 'code') return sequenceDiagramOf(block);
   const only = onlyPartOf(block);
   const link = only?.kind === 'link' ? runLinkOf(only.href) : undefined;
   return link && { kind: 'link', ...link };

@@ -2,9 +2,15 @@
 import { firstWhere } from '../../base/binary-search';
 import type { SteppedPicture } from '../../formats/svg/steps';
 import { authoredLinesOf, branchesOf, lineIndexOf } from '../../trace/authored';
+import type { AuthoredBranch } from '../../trace/authored';
 import { authoredCaption } from '../../trace/labels/authored-caption';
 import type { Trace } from '../../trace/trace';
 import type { AuthoredSteps } from '../deck';
+
+const DIVIDERS = new Map([
+  ['par', 'and'],
+  ['critical', 'option'],
+]);
 
 /** `events` are the visible events, in order. Returns undefined for another format. */
 export function authoredStepsOf(trace: Trace, events: readonly number[]): AuthoredSteps | undefined {
@@ -19,10 +25,15 @@ export function authoredStepsOf(trace: Trace, events: readonly number[]): Author
   const labels = new Map<number, string>();
   for (const line of lines) {
     if (line.arrow !== undefined) labels.set(line.event, line.paragraphs.join(' '));
-    for (const { start, keyword, condition } of branchesOf(line))
-      labels.set(start, condition === '' ? keyword : `${keyword} [${condition}]`);
+    for (const branch of branchesOf(line)) labels.set(branch.start, branchLabel(branch));
   }
   return { steps, labels: [...labels] };
+}
+
+/** A later branch gets its divider, because the block's keyword would read as the start of a nested block. */
+function branchLabel({ start, block, keyword, condition }: AuthoredBranch): string {
+  const word = start === block ? keyword : (DIVIDERS.get(keyword) ?? 'else');
+  return condition === '' ? word : `${word} [${condition}]`;
 }
 
 /** Joins the rows of each line into one step. A trace without times has one row for each event. */
