@@ -4,6 +4,7 @@ import { wallOf } from '../../diagram/content/sequence/wall';
 import type { PartitionWall } from '../../diagram/content/sequence/wall';
 import { detailIn } from '../../diagram/content/text-frame';
 import type { TextFrame } from '../../diagram/content/text-frame';
+import { nodesAt } from '../../diagram/structure/lane-list';
 import { KIND } from '../../trace/trace';
 import { isLine } from './statements';
 import type { Arrow, Note, Statement } from './statements';
@@ -54,8 +55,16 @@ function signedArrow(frame: TextFrame, arrow: Arrow, walls: Walls): Arrow {
   const wall = partitions.map((start) => walls.get(start)!).find(separates)?.position;
   if (loss === undefined) return frame.scene.seenBy === undefined ? arrow : { ...arrow, wall };
   const lost = { ...arrow, paragraphs: [loss.label], remark: 'lost' };
-  if (wall !== undefined && detailIn(frame, events[0]!)?.['reason'] === 'partition') return { ...lost, wall };
+  if (wall !== undefined && detailIn(frame, events[0]!)?.['reason'] === 'partition')
+    return { ...lost, wall, remark: remarkAtWall(frame, to, wall) };
   return loss.hasReason ? arrow : lost;
+}
+
+/** An arrow that stops at a wall points to the next lane, so the remark names any other receiver. */
+function remarkAtWall({ lanes, scene }: TextFrame, to: number, wall: number): string {
+  const receivers = nodesAt(lanes, to);
+  if (Math.abs(to - wall) < 1 || receivers.length !== 1) return 'lost';
+  return `lost (to ${scene.columns.nodes[receivers[0]!]!.id})`;
 }
 
 /** A wall shows the sides by itself, unless some lanes are on neither. */

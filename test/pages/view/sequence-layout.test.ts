@@ -2,7 +2,10 @@
 /** The places of the rows and the signs of a sequence diagram. The oracle is the geometry that the browser reports. */
 import type { Locator } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { MODELS } from '../../../src/models/registry';
 import { LESSONS, lessonTextOf } from '../../../src/notes/course/lessons';
+import { runWithinBudget } from '../../../src/player/run/what-if';
+import { openDraft } from '../../../src/scenario/edit/draft';
 import { IS_FULL } from '../../sampling';
 import { traceOfSteps } from '../../trace/traces';
 import type { Step } from '../../trace/traces';
@@ -67,6 +70,23 @@ test('a wall stands between the sides, below its name, and stops their messages'
   const [line, name] = await Promise.all(['.wall', '[data-look=wall]'].map((each) => inSequence(each).boundingBox()));
   expect(line!.y).toBeGreaterThan(name!.y);
   expect(await inSequence('.wall').getAttribute('aria-label')).toContain('alice, db-1 | bob, db-2, monitor');
+});
+
+test('a message that stops at a wall names a receiver beyond the next lane', async () => {
+  const scenario = `faultline: 1
+model: last-write-wins
+nodes: { client: [ann], replica: [paris, tokyo, johannesburg] }
+workload: [{ at: 5ms, client: ann, op: add, args: { amount: 1 } }]
+faults: [{ partition: { at: 0ms, groups: [[ann, paris], [tokyo, johannesburg]] } }]
+until: 50ms`;
+  const opened = openDraft(scenario, MODELS);
+  if (!opened.ok) throw new Error(opened.message);
+  const { trace } = runWithinBudget(opened.draft.scenario);
+  view = await stage.open({ trace, first: true, query: '&track-work', ...SMALL });
+  await view.show('Sequence diagram');
+  expect(await read()).toMatchObject({ overlaps: [], clipped: [] });
+  const remarks = await inSequence('text').filter({ hasText: /^lost/ }).allTextContents();
+  expect(remarks).toEqual(['lost', 'lost (to johannesburg)']);
 });
 
 test('votes are ticks on the lanes of their voters, whose names a screen reader gets', async () => {
