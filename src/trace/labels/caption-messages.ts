@@ -157,7 +157,7 @@ function namedCall(source: CaptionSource, send: number): string | undefined {
 }
 
 /** Returns the node at the other end of a message, if it is known. */
-function peerOf(source: CaptionSource, event: number): string | undefined {
+export function peerOf(source: CaptionSource, event: number): string | undefined {
   const { to, from } = (source.detail(event) ?? {}) as { readonly to?: string; readonly from?: string };
   const partner = source.columns.partner[event]!;
   const named = source.columns.kind[event] === KIND.send ? to : from;

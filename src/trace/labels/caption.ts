@@ -9,7 +9,7 @@ import { KIND, nodeOf, triggerOf } from '../trace';
 import type { EventDetails, Trace } from '../trace';
 import { RANK, clauseOf } from './caption-clauses';
 import type { Clause } from './caption-clauses';
-import { messageKey } from './caption-messages';
+import { messageKey, peerOf } from './caption-messages';
 import type { CaptionSource } from './caption-source';
 import { captionPhraseOf, phraseTextOf } from './phrases';
 import { oneLine } from '../../base/text';
@@ -111,11 +111,10 @@ function sendsTo(
   from: readonly string[],
   to: readonly string[],
 ): boolean {
-  const { kind, partner } = source.columns;
   return events
     .slice(0, MAX_EVENTS)
-    .filter((event) => kind[event] === KIND.send && partner[event]! >= 0)
-    .some((send) => from.includes(source.nodeName(send)) && to.includes(source.nodeName(partner[send]!)));
+    .filter((event) => source.columns.kind[event] === KIND.send)
+    .some((send) => from.includes(source.nodeName(send)) && to.includes(peerOf(source, send) ?? ''));
 }
 
 /** Adds the client whose request `send` a single node handles, unless the statement names that client. */
