@@ -56,7 +56,9 @@ function failureWording(facts: Facts, failure: Result): Wording {
   const { run, baseline, impact, cause, violation } = facts;
   const isNew =
     violation === undefined ? baseline.writtenKind !== 'failure' : !baseline.violated.includes(violation.id);
-  const [change = slowerOrFaster(facts), ...others] = changedResults(run.trace, impact, cause ? 'caused' : 'changed');
+  // A step that is missing while a node is down may follow the recovery.
+  const lasting = violation?.faultEnd?.holdsAgain === true ? { ...impact, missingStep: undefined } : impact;
+  const [change = slowerOrFaster(facts), ...others] = changedResults(run.trace, lasting, cause ? 'caused' : 'changed');
   const news = repeatsViolation(facts) ? undefined : change;
   const clauses = [
     failure.text,
