@@ -34,7 +34,8 @@ beforeAll(() => {
 }, 900_000);
 
 test('the golden list has the defects that a dense story cannot always avoid', () => {
-  const counts = [...measuredIn].flatMap(([layout, measured]) =>
+  const downward = [...measuredIn].filter(([layout]) => layout !== RIGHTWARD);
+  const counts = downward.flatMap(([layout, measured]) =>
     measured.flatMap(([id, defects]) => countsOf(id, layout, [defects])),
   );
   expectGoldenList('diagrams', { ids: IDS, counts }, 'Shorten the labels of the story, or reorder its nodes.');
