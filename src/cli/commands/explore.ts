@@ -74,7 +74,7 @@ export const explore: Command = {
       value: 'N',
       summary: `Number of threads, up to ${MAX_THREADS}. Default: one less than the number of cores. The result is the same.`,
     },
-    { name: 'require-complete', summary: 'Exit with 3 if the search stops before it has tried all schedules.' },
+    { name: 'require-complete', summary: 'Exit with 3 if the search is unfinished. “Not tried” lists what it omits.' },
     { name: 'out', value: 'FILE', summary: 'The file to write the failure to. Default: next to the scenario.' },
     {
       name: 'as-test',

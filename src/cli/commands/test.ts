@@ -63,7 +63,7 @@ export const test: Command = {
       value: 'N',
       summary: `The time limit of each search. Default: ${EXPLORE_TIMEOUT_SECONDS}, or ${SAVED_TEST_SECONDS} for a regression test.`,
     },
-    { name: 'require-complete', summary: 'Exit with 3 if a search stops before it has tried all schedules.' },
+    { name: 'require-complete', summary: 'Exit with 3 if a search is unfinished. “Not tried” lists what it omits.' },
   ],
   files: { min: 0, max: 10_000, what: 'FILE' },
   async run(args, io) {
