@@ -13,7 +13,7 @@ import bundledVerdicts from './bundled-verdicts.json';
 import { findHighlight } from './run/highlight';
 import type { HighlightRules } from './run/highlight';
 
-export interface BundledVerdict extends Pick<Sentence, 'text' | 'kind' | 'result'> {
+interface BundledVerdict extends Pick<Sentence, 'text' | 'kind' | 'result'> {
   readonly at: EventRule;
   /** The time of that event. A check of the final state has its event in a shorter run too. */
   readonly atUs: number;

@@ -77,6 +77,8 @@ function atPosition(protocol: Protocol, ctx: NodeContext, position: Position, ac
 function apply(protocol: Protocol, ctx: NodeContext, effect: Effect, inputs: string[]): void {
   switch (effect[0]) {
     case 'enter':
+    case 'changed':
+    case 'iterated':
       return;
     case 'set':
       return setFields(ctx, effect[2]);
