@@ -80,9 +80,10 @@ describe('a protocol in a file', () => {
 
   test('makes test print ERROR and continue with the next file', async () => {
     const { status, out } = await faultline('test', 'own');
+    // The second file runs without an error, but violates `is-empty`.
     expect([status, out.match(/^\w+ +own\/\w+/gm)]).toEqual([
       2,
-      ['ERROR own/broken', 'ok    own/fine', 'ERROR own/table'],
+      ['ERROR own/broken', 'FAIL  own/fine', 'ERROR own/table'],
     ]);
     expect(out).toContain('own/ledger.ts:6:5: error: the log is empty\n');
   });

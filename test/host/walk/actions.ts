@@ -76,7 +76,7 @@ function keeping(
         const { title, verdict } = kept.scenario;
         // A reused variant omits its stored sentence if its original has changed.
         if (created) expect(verdict, 'the sentence of a new variant').toBeDefined();
-        expect(`${title} ${verdict?.text ?? ''}`).not.toMatch(/(?<!no order is charged )twice/);
+        expect(`${title} ${verdict?.text ?? ''}`).not.toMatch(/(?<!no order is charged )twice/i);
       }
       if (!hasStayed) reader.whatIfs.delete(path);
     } else expect(created, 'a new scenario').toBeUndefined();

@@ -264,7 +264,7 @@ test('off the paths, Next moves one step, and leaves the scenario only from the 
   await view.screenshot('off-path');
   expect(await sent('openNext')).toEqual([]);
   await view.press('End');
-  await button('Next scenario').click();
+  await button('Next scenario Sequel').click();
   expect(await sent('openNext')).toHaveLength(1);
 });
 
