@@ -6,7 +6,7 @@ import { MODELS } from '../../../src/models/registry';
 import { LESSONS, lessonTextOf } from '../../../src/notes/course/lessons';
 import { runWithinBudget } from '../../../src/player/run/what-if';
 import { openDraft } from '../../../src/scenario/edit/draft';
-import { IS_FULL } from '../../sampling';
+import { sampleOf } from '../../sampling';
 import { traceOfSteps } from '../../trace/traces';
 import type { Step } from '../../trace/traces';
 import { hostedRun, showBundled } from '../bundled-run';
@@ -15,7 +15,8 @@ import type { Stage, View } from '../harness';
 import { readSequence, sequenceSettled } from '../sequence-reader';
 
 const SHORT = ['last-write-loses', 'quorum-majority', 'split-brain', 'isolation-write-skew'];
-const LESSON_IDS = IS_FULL ? [...LESSONS.keys()].filter((id) => lessonTextOf(id) !== undefined) : SHORT;
+const OTHERS = [...LESSONS.keys()].filter((id) => lessonTextOf(id) !== undefined && !SHORT.includes(id));
+const LESSON_IDS = [...SHORT, ...sampleOf(OTHERS, 1)];
 const SMALL = { width: 924, height: 595 };
 
 let stage: Stage;
