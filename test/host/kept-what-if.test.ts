@@ -233,7 +233,7 @@ test('a kept run that ends before its recovery shows the sentence of its file', 
   expect(scenario.verdict!.text).toMatch(
     /^a is paused for 625 ms.* The run ends before a receives the commit decision/,
   );
-  expect(sentenceOf(runScenario(scenario).trace)).toMatchObject({ text: scenario.verdict!.text, kind: 'neutral' });
+  expect(sentenceOf(runScenario(scenario).trace)).toMatchObject({ text: scenario.verdict!.text, kind: 'remedy' });
 });
 
 test('a variant omits its sentence after a change to the setup of its original', async () => {
