@@ -67,7 +67,12 @@ function noteLines(note: PinnedNote): string[] {
   return remark === undefined ? lines : [...lines, `(${remark})`];
 }
 
-export function stepReportLines(run: SteppedRun, { step, why, answer, nodes }: StepReport): string[] {
+/** `see` is the chapter note of the step. */
+export function stepReportLines(
+  run: SteppedRun,
+  { step, why, answer, nodes }: StepReport,
+  see: string | undefined,
+): string[] {
   return [
     stepLine(run, step).trimStart(),
     ...notesOfStep(run, step).flatMap((note) => ['', ...noteLines(note)]),
@@ -78,6 +83,7 @@ export function stepReportLines(run: SteppedRun, { step, why, answer, nodes }: S
       const fields = Object.entries(state).map(([field, value]) => `${fieldLabel(field)}: ${proseValue(value, field)}`);
       return `- ${id} (${role}${status === 'up' ? '' : `, ${status}`}) ${fields.join('; ')}`.trimEnd();
     }),
+    ...(see === undefined ? [] : ['', `Chapter note: faultline notes ${see}`]),
   ];
 }
 

@@ -102,7 +102,9 @@ describe('the verdict of a search', { tags: 'slow' }, () => {
   test('reaches an assistant with its warning and its limits', async () => {
     const { verdict } = (await openProtocol(code(), scenario('  until: 5ms'))).live;
     const view = { uri: { scheme: 'file', fsPath: SCENARIO }, feed: { verdict } } as View;
-    expect(await currentText(view, undefined, undefined, { isCancellationRequested: false })).toMatch(
+    expect(
+      await currentText({ gallery: vi.fn() }, view, undefined, undefined, { isCancellationRequested: false }),
+    ).toMatch(
       /^Search for failures \(warning\): Warning: .* safe holds in .*\nTried: .*\nNot tried: .*pauses; partitions/m,
     );
   });

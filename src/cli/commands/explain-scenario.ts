@@ -156,7 +156,6 @@ function verdictText({ source, scenario, trace }: Explained): string | undefined
 function explainStep(run: Explained, step: number, path: string): Output {
   const { steps } = run;
   const see = chapterNoteOf(run, step, path);
-  const chapterLines = see === undefined ? [] : ['', `Chapter note: faultline notes ${see}`];
   const report = runToEnd(stepReport(run, step));
   const { why, answer, notes, nodes } = report;
   return {
@@ -168,7 +167,7 @@ function explainStep(run: Explained, step: number, path: string): Output {
       see,
       nodes,
     }),
-    lines: (first) => [...first, ...stepReportLines(run, report), ...chapterLines],
+    lines: (first) => [...first, ...stepReportLines(run, report, see)],
   };
 }
 

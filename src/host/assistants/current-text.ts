@@ -1,12 +1,16 @@
 /** The result of `faultline_current`: the text that `faultline explain` would print for the open diagram. */
 import { workspace } from 'vscode';
+import { originalsOf } from '../../notes/course/namesake';
+import { sectionOfStep } from '../../rpc/note-section';
 import { titleOf } from '../../trace/trace';
 import { explainedOf } from '../../trace/span-report/explained';
 import { reportMarkdown } from '../../trace/span-report/report';
 import { clusterLogsOf, clusterReportLines } from '../../trace/cluster/report';
+import { runSections } from '../../why/run-sections';
 import { stepReport, stepReportLines } from '../../why/step-report';
 import { stepsOf } from '../../why/steps';
 import { isBundled } from '../bundled-files';
+import type { Host } from '../host';
 import { resultOf } from '../slices';
 import type { Cancellation } from '../slices';
 import type { LiveRun } from '../view/feed';
@@ -18,6 +22,7 @@ const MAX_EVENTS = 50_000;
 const MAX_CHARS = 8_000;
 
 export async function currentText(
+  host: Pick<Host, 'gallery'>,
   view: View | undefined,
   step: number | undefined,
   launcher: string | undefined,
@@ -27,7 +32,9 @@ export async function currentText(
   if (view === undefined) return `${command}\nNo Faultline diagram is open.`;
   const { run } = view.feed;
   const body =
-    run?.over === true ? await explanationOf(view, run, step, cancellation) : 'The diagram has no finished run yet.';
+    run?.over === true
+      ? await explanationOf(host, view, run, step, cancellation)
+      : 'The diagram has no finished run yet.';
   const text = [command, sourceLine(view), ...searchLines(view), '', body].join('\n');
   return text.length > MAX_CHARS ? `${text.slice(0, MAX_CHARS)}\n… The rest is omitted.` : text;
 }
@@ -51,6 +58,7 @@ function sourceLine({ uri, feed: { run } }: View): string {
 }
 
 async function explanationOf(
+  host: Pick<Host, 'gallery'>,
   view: View,
   run: LiveRun,
   requested: number | undefined,
@@ -76,7 +84,8 @@ async function explanationOf(
   };
   const stepped = { scenario: shown, trace, steps, notes };
   const report = await resultOf(stepReport(stepped, step), cancellation);
-  return report === undefined
-    ? 'Cancelled.'
-    : [`${titleOf(trace)}, step ${step} of ${steps.count}`, ...stepReportLines(stepped, report)].join('\n');
+  if (report === undefined) return 'Cancelled.';
+  const sections = scenario && runSections(scenario, trace, originalsOf(await host.gallery(), view.uri.path, scenario));
+  const see = sectionOfStep(notes, sections, steps.eventsOf(step));
+  return [`${titleOf(trace)}, step ${step} of ${steps.count}`, ...stepReportLines(stepped, report, see)].join('\n');
 }

@@ -29,7 +29,7 @@ export function registerCurrentTool(host: Host, command?: TerminalCommand): Disp
       const { currentText } = await import('./current-text');
       const isPermitted = view === undefined || !isRecording(view) || view === offered;
       const text = isPermitted
-        ? await currentText(view, input.step, await command?.path(), token)
+        ? await currentText(host, view, input.step, await command?.path(), token)
         : 'Another trace was opened in the meantime. Call the tool again.';
       return new LanguageModelToolResult([new LanguageModelTextPart(text)]);
     },
