@@ -11,7 +11,7 @@ import { findCauses } from './causes';
 import { createLab } from './experiment';
 import type { Lab } from './experiment';
 import { runOutcome } from './outcome/outcome';
-import type { ObservedOutcome } from './outcome/outcome';
+import type { ObservedOutcome } from './outcome/observed-outcome';
 import { effectLines, stateOutcome } from './outcome/wording';
 import { firstViolation, violationAt, writtenFailure } from './property';
 import type { Violation } from './property';

@@ -11,7 +11,7 @@ import type { Relation } from './client-wording';
 import { failedOperations } from './judge';
 import type { Judgement } from './judge';
 import { nodesText } from './node-wording';
-import type { ObservedOutcome } from './outcome';
+import type { ObservedOutcome } from './observed-outcome';
 
 /** The parts of an outcome that each become a sentence. An absent one is skipped. */
 export type Clauses = readonly (string | undefined)[];

@@ -1,8 +1,6 @@
 /** The outcome of a run as facts: its violations and what its clients get, compared with an earlier run if any. */
-import type { FaultSpec } from '../../kernel/api/spec';
 import { continuedMilestones } from '../../scenario/run/milestones';
-import type { Milestones, Operation } from '../../scenario/run/milestones';
-import type { ResultBar } from '../../trace/compare/stated-outcome';
+import type { Milestones } from '../../scenario/run/milestones';
 import { recoveriesOf } from '../../trace/lesson';
 import { assumptionsBrokenIn } from '../assumptions';
 import { runCounterExperiment } from '../counter-experiment';
@@ -10,76 +8,26 @@ import type { CounterExperiment } from '../counter-experiment';
 import type { Lab } from '../experiment';
 import type { FaultEffect } from '../fault-effect';
 import { findMissingStep } from '../missing-step';
-import type { MissingStep } from '../missing-step';
 import { violationsIn, writtenVerdict } from '../property';
 import { movedCrash, skippedCrash, untriggeredFault } from '../work-done';
-import type { MovedCrash } from '../work-done';
 import { baselineOf } from './baseline';
 import { doubtsAbout, onlyAddsFaults } from './change';
 import { warningsOf } from './clauses';
 import { clientDifferences, isTime } from './clients';
-import type { ClientDifference } from './clients';
 import { counterpartCaption } from './counterpart';
 import { judgeRun, losesWrite, ruleRecovery } from './judge';
 import type { Evidence } from './judge';
 import { nodeDifference } from './nodes';
-import type { NodeDifference } from './nodes';
+import type { ObservedOutcome } from './observed-outcome';
 import { protectionIn } from './protection';
 import { judgeRemedy, removedSafeguard } from './remedy';
-import type { AppliedRemedy, UnprovenRemedy } from './remedy';
 import { drawnMilestones, safetyOf } from './safety';
-import type { ObservedRun, Safety } from './safety';
+import type { ObservedRun } from './safety';
 import { scriptedWrite } from './scripted';
 import { tradeOffChoices } from './severity';
 import { verdictOf } from './verdict';
 
 export type { ObservedRun };
-
-/** The facts that depend on the rule of the earlier run. */
-interface JudgedChange {
-  readonly bar: ResultBar;
-  readonly isUserCode: boolean;
-  /** The work that a longer run finishes, if the rule is about something else. */
-  readonly otherRecovery: string | undefined;
-  /** Whether the model has a remedy for that rule, and the run uses none. */
-  readonly lacksRemedy: boolean;
-  readonly isProtected: boolean;
-  readonly isTradeOff: boolean;
-  /** What happens in place of a violation that is gone, as part of a sentence. */
-  readonly instead: string | undefined;
-  /** The name of a design choice that only the earlier run has. */
-  readonly removedSafeguard: string | undefined;
-}
-
-export interface ObservedOutcome extends Partial<JudgedChange> {
-  readonly isCompared: boolean;
-  readonly safety: Safety;
-  /** The first violation that only a longer run has. */
-  readonly later: Safety | undefined;
-  /** Set if the change is a design choice that fixes the failure of the earlier run. */
-  readonly remedy: AppliedRemedy | undefined;
-  /** Set if the change has such a design choice, but this run is no evidence for it. */
-  readonly unprovenRemedy: UnprovenRemedy | undefined;
-  /** Whether the run loses a write that no invariant checks. */
-  readonly losesWrite: boolean;
-  readonly clients: readonly ClientDifference[];
-  /** The operations that do not succeed, regardless of the earlier run. */
-  readonly failures: readonly ClientDifference[];
-  /** Set only if `clients` is empty. */
-  readonly nodes: NodeDifference | undefined;
-  /** A step that a fault prevents, although no operation fails. */
-  readonly missingStep: MissingStep | undefined;
-  /** Without an earlier run: the first response, or else the first new leader, that only a longer run has. */
-  readonly sequel: Milestones['operations' | 'roles'][number] | undefined;
-  /** The first fault of both scenarios whose message or triggering event only the earlier run has. */
-  readonly untriggered: FaultSpec | undefined;
-  readonly movedCrash: MovedCrash | undefined;
-  /** A write with constant arguments, which follows a read of its client. */
-  readonly scripted: Operation | undefined;
-  readonly assumptions: readonly string[];
-  readonly untilUs: number;
-  readonly limitUs: number | undefined;
-}
 
 /** Runs the longer run and the counter-experiment, and returns the outcome. The editor runs them as separate jobs. */
 export function* runOutcome(lab: Lab, original?: ObservedRun): Generator<void, ObservedOutcome> {

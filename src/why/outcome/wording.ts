@@ -21,7 +21,7 @@ import {
 } from './clauses';
 import type { Clauses } from './clauses';
 import { clientsText } from './client-wording';
-import type { ObservedOutcome } from './outcome';
+import type { ObservedOutcome } from './observed-outcome';
 import type { AppliedRemedy } from './remedy';
 import { isDrawn } from './safety';
 import type { DrawnViolation, GoneViolation, Safety } from './safety';

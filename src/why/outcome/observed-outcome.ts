@@ -1,0 +1,56 @@
+/** The facts of a run from which its outcome and its verdict are worded. */
+import type { FaultSpec } from '../../kernel/api/spec';
+import type { Milestones, Operation } from '../../scenario/run/milestones';
+import type { ResultBar } from '../../trace/compare/stated-outcome';
+import type { MissingStep } from '../missing-step';
+import type { MovedCrash } from '../work-done';
+import type { ClientDifference } from './clients';
+import type { NodeDifference } from './nodes';
+import type { AppliedRemedy, UnprovenRemedy } from './remedy';
+import type { Safety } from './safety';
+
+/** The facts that depend on the rule of the earlier run. */
+interface JudgedChange {
+  readonly bar: ResultBar;
+  readonly isUserCode: boolean;
+  /** The work that a longer run finishes, if the rule is about something else. */
+  readonly otherRecovery: string | undefined;
+  /** Whether the model has a remedy for that rule, and the run uses none. */
+  readonly lacksRemedy: boolean;
+  readonly isProtected: boolean;
+  readonly isTradeOff: boolean;
+  /** What happens in place of a violation that is gone, as part of a sentence. */
+  readonly instead: string | undefined;
+  /** The name of a design choice that only the earlier run has. */
+  readonly removedSafeguard: string | undefined;
+}
+
+export interface ObservedOutcome extends Partial<JudgedChange> {
+  readonly isCompared: boolean;
+  readonly safety: Safety;
+  /** The first violation that only a longer run has. */
+  readonly later: Safety | undefined;
+  /** Set if the change is a design choice that fixes the failure of the earlier run. */
+  readonly remedy: AppliedRemedy | undefined;
+  /** Set if the change has such a design choice, but this run is no evidence for it. */
+  readonly unprovenRemedy: UnprovenRemedy | undefined;
+  /** Whether the run loses a write that no invariant checks. */
+  readonly losesWrite: boolean;
+  readonly clients: readonly ClientDifference[];
+  /** The operations that do not succeed, regardless of the earlier run. */
+  readonly failures: readonly ClientDifference[];
+  /** Set only if `clients` is empty. */
+  readonly nodes: NodeDifference | undefined;
+  /** A step that a fault prevents, although no operation fails. */
+  readonly missingStep: MissingStep | undefined;
+  /** Without an earlier run: the first response, or else the first new leader, that only a longer run has. */
+  readonly sequel: Milestones['operations' | 'roles'][number] | undefined;
+  /** The first fault of both scenarios whose message or triggering event only the earlier run has. */
+  readonly untriggered: FaultSpec | undefined;
+  readonly movedCrash: MovedCrash | undefined;
+  /** A write with constant arguments, which follows a read of its client. */
+  readonly scripted: Operation | undefined;
+  readonly assumptions: readonly string[];
+  readonly untilUs: number;
+  readonly limitUs: number | undefined;
+}
