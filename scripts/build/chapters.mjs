@@ -1,4 +1,4 @@
-// Compiles media/chapters to the tables in src/notes/course/generated, which Git ignores. Every script and Vitest call
+// Compiles media/chapters to the tables in the `generated` folders, which Git ignores. Every script and Vitest call
 // `ensureChapterTables` first. This file must not import a package statically, because a fresh clone has none.
 //   node scripts/build/chapters.mjs     checks the chapters' files, and writes the tables
 import { createHash } from 'node:crypto';
@@ -6,13 +6,23 @@ import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 
 import { join } from 'node:path';
 import { fail, isMain, root, run } from '../shell.mjs';
 
-const INPUT_FOLDERS = ['media/chapters', 'media/notes', 'media/scenarios', 'src/notes/course/chapter-file'];
+const INPUT_FOLDERS = [
+  'media/chapters',
+  'media/notes',
+  'media/scenarios',
+  'src/notes/course/chapter-file',
+  // The key of a written outcome depends on the parser, and on the defaults of its model.
+  'src/scenario',
+  'src/models',
+];
 const outputFolder = join(root, 'src/notes/course/generated');
+/** The verdicts need the outcomes, and their layer cannot import src/notes. */
+const outcomesFolder = join(root, 'src/scenario/generated');
 const hashFile = join(outputFolder, 'inputs.sha256');
 
 /** Regenerates the tables if an input has changed. Exits if a chapter's file has a mistake. */
 export function ensureChapterTables() {
-  if (hasText(hashFile, hashOf(inputFiles()))) return;
+  if (existsSync(outcomesFolder) && hasText(hashFile, hashOf(inputFiles()))) return;
   // Compiling is asynchronous and the callers are not, so it runs in a child process.
   const { status } = run(process.execPath, [join(root, 'scripts/build/chapters.mjs')]);
   if (status !== 0) fail('Could not compile media/chapters; see above.');
@@ -20,15 +30,15 @@ export function ensureChapterTables() {
 
 async function writeTables() {
   const { importSource } = await import('./import-source.mjs');
-  const { compileChapters } = await importSource(
-    "export { compileChapters } from './src/notes/course/chapter-file/compile';",
+  const { compileChapters, MODELS } = await importSource(
+    "export { compileChapters } from './src/notes/course/chapter-file/compile'; export { MODELS } from './src/models/registry';",
   );
   const files = inputFiles();
-  const { tables, problems } = compileChapters(files);
+  const { tables, problems } = compileChapters(files, MODELS);
   if (tables === undefined) fail(problems.join('\n'));
-  mkdirSync(outputFolder, { recursive: true });
+  for (const folder of [outputFolder, outcomesFolder]) mkdirSync(folder, { recursive: true });
   for (const [name, table] of Object.entries(tables)) {
-    const path = join(outputFolder, `${name}.json`);
+    const path = join(name === 'outcomes' ? outcomesFolder : outputFolder, `${name}.json`);
     const text = `${JSON.stringify(table, null, 1)}\n`;
     if (!hasText(path, text)) writeFileSync(path, text);
   }

@@ -34,15 +34,18 @@ const CHAPTER = `${PATH}scenarios:
 
 /** The texts are chapters 8 and 9. */
 function compile(...texts: string[]): CompiledChapters {
-  return compileChapters([
-    ...texts.map((text, index) => ({ path: `media/chapters/ch${8 + index}.yaml`, text })),
-    { path: 'media/chapters/wordings.yaml', text: 'RETRY: retry, повтор\n' },
-    { path: 'media/notes/ch8/networks.md', text: '# Networks\n\n## Retries\n' },
-    ...['lost', 'delayed', 'other', 'spare'].map((id) => ({
-      path: `media/scenarios/ch8/${id}.scenario.yaml`,
-      text: '',
-    })),
-  ]);
+  return compileChapters(
+    [
+      ...texts.map((text, index) => ({ path: `media/chapters/ch${8 + index}.yaml`, text })),
+      { path: 'media/chapters/wordings.yaml', text: 'RETRY: retry, повтор\n' },
+      { path: 'media/notes/ch8/networks.md', text: '# Networks\n\n## Retries\n' },
+      ...['lost', 'delayed', 'other', 'spare'].map((id) => ({
+        path: `media/scenarios/ch8/${id}.scenario.yaml`,
+        text: '',
+      })),
+    ],
+    [],
+  );
 }
 
 test.each([
@@ -65,6 +68,8 @@ test.each([
         cost: 'Keys take space.',
       },
     },
+    experiments: {},
+    outcomes: { outcomes: [], runs: {} },
     matching: { keyPoints: { delayed: ['late, retry, повтор'] }, aspects: ['delayed'] },
   });
 });

@@ -17,7 +17,7 @@ import { draftOf } from './draft';
 import type { Draft } from './draft';
 import { expectChange } from './expect-changes';
 import { choiceChanges } from './choice-changes';
-import type { ChoiceGesture, ControlsGesture, Gesture, RemoveGesture } from './gesture';
+import type { ChoiceGesture, ControlsGesture, Gesture, RemoveGesture, StoredGesture } from './gesture';
 import { laneChange, undoChange } from './lane-changes';
 import { messageChange } from './message-changes';
 import { noteChange } from './note-changes';
@@ -48,6 +48,7 @@ export function editScenario(draft: Draft, gesture: Gesture, trace?: Trace): Edi
       gesture.paths.map((path) => ({ do: 'remove', path })),
     );
   if (gesture.do === 'set-controls') return applyAll(draft, controlChanges(gesture));
+  if (gesture.do === 'apply') return applyAll(draft, gesture.changes);
   const change = planChange(draft, gesture, trace);
   if (isRefusal(change)) return change;
   // A multi-line item is not overwritten in place: the new item is inserted before it, and then it is removed.
@@ -166,7 +167,8 @@ function verify(
  * enough to decide which menu items to enable.
  */
 export function precheckGesture(draft: Draft, gesture: Gesture, trace?: Trace): Refusal | undefined {
-  if (gesture.do === 'choose' || gesture.do === 'remove' || gesture.do === 'set-controls') return undefined;
+  if (gesture.do === 'choose' || gesture.do === 'remove' || gesture.do === 'set-controls' || gesture.do === 'apply')
+    return undefined;
   const change = planChange(draft, gesture, trace);
   if (isRefusal(change)) return change;
   return isSameScenario(applyChange(draft.value, change), draft.value) ? NO_CHANGE : undefined;
@@ -178,7 +180,7 @@ const SYNTAX_ERROR_CODES: ReadonlySet<string> = new Set(['yaml', 'duplicate-key'
 
 function planChange(
   draft: Draft,
-  gesture: Exclude<Gesture, ChoiceGesture | RemoveGesture | ControlsGesture>,
+  gesture: Exclude<Gesture, ChoiceGesture | RemoveGesture | ControlsGesture | StoredGesture>,
   trace: Trace | undefined,
 ): Change | Refusal {
   switch (gesture.do) {

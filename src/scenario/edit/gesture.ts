@@ -8,6 +8,7 @@ import type { Cut } from '../../kernel/event';
 import type { EventRule } from '../../trace/match';
 import type { DistributionValue } from '../schema/network';
 import type { Choice } from '../vary/choice';
+import type { Change } from './change';
 import type { Path } from './written';
 import type { Control } from '../../base/control';
 
@@ -21,7 +22,8 @@ export type Gesture =
   | ExpectGesture
   | ChoiceGesture
   | RemoveGesture
-  | ControlsGesture;
+  | ControlsGesture
+  | StoredGesture;
 
 /** `event` is the send, deliver or lose event of the message. */
 export type MessageGesture =
@@ -113,6 +115,13 @@ export interface ControlsGesture {
   readonly do: 'set-controls';
   readonly controls: readonly Control[];
   readonly positions: readonly number[];
+}
+
+/** The change of a lesson's experiment, in one edit. It applies only to the unchanged lesson. */
+export interface StoredGesture {
+  readonly do: 'apply';
+  readonly label: string;
+  readonly changes: readonly Change[];
 }
 
 /** An undefined value removes the setting from the file, so that the default applies. */

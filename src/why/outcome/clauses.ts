@@ -101,18 +101,29 @@ export function scriptedText({ scripted }: ObservedOutcome): string | undefined 
   return scripted && `${operationText(scripted)} is scripted, and ignores the result of the read`;
 }
 
-/** The end of a verdict: what happens in place of the original failure, and the warnings. A failure needs neither. */
-export function warningsOf(outcome: ObservedOutcome, judgement: Judgement, baseline: Baseline): Clauses {
+const LUCK = 'Another run may still fail';
+
+/**
+ * The end of a verdict: what happens in place of the original failure, and the warnings. A failure needs neither.
+ * `written` is the sentence that precedes them, if an author wrote it. It states luck with the words “this time”.
+ */
+export function warningsOf(
+  outcome: ObservedOutcome,
+  judgement: Judgement,
+  baseline: Baseline,
+  written: string | undefined,
+): Clauses {
   const { safety, isTradeOff, failures } = outcome;
   if (judgement.grade === 'violation') return [];
-  const hasOtherWords =
-    outcome.remedy?.written !== undefined || judgement.hasHarm || differenceText(outcome) !== undefined;
+  const hasOtherWords = written !== undefined || judgement.hasHarm || differenceText(outcome) !== undefined;
+  const luck = luckText(outcome, judgement, baseline);
+  const repeatsLuck = luck === LUCK && /\bthis time\b/i.test(written ?? '');
   return [
     hasOtherWords ? undefined : outcome.instead,
     safety.kind === 'undecided' && failures.length === 0 ? 'The consistency check has no result' : undefined,
     outcome.otherRecovery,
     safety.kind === 'gone' ? safety.recurrence && movedCrashText(outcome) : undefined,
-    ...(isTradeOff ? [] : [unprovenText(outcome), luckText(outcome, judgement, baseline)]),
+    ...(isTradeOff ? [] : [unprovenText(outcome), repeatsLuck ? undefined : luck]),
     scriptedText(outcome),
   ];
 }
@@ -138,5 +149,5 @@ function luckText(
   const isGone = safety.kind === 'avoided' || safety.kind === 'gone';
   // A run that a fault has harmed is not lucky.
   const isLucky = isGone ? !outcome.isProtected : lacksRemedy && !(hasHarm && effect !== undefined);
-  return safeguardText(outcome) ?? (isLucky ? 'Another run may still fail' : undefined);
+  return safeguardText(outcome) ?? (isLucky ? LUCK : undefined);
 }

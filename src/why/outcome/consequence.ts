@@ -42,6 +42,13 @@ export function scenarioExtendedTo(scenario: Scenario, atUs: number): Scenario {
   return atUs <= world.untilUs ? scenario : { ...scenario, world: { ...world, untilUs: wholeMsUs(atUs) } };
 }
 
+/** Whether `untilUs` can be the result of an extension to `consequenceUs`. */
+export function endsAtMilestone({ operations, violations, roles, decisions }: Milestones, untilUs: number): boolean {
+  const responses = operations.flatMap(({ returnedUs }) => returnedUs ?? []);
+  const others = [...violations, ...roles, ...decisions].map(({ atUs }) => atUs);
+  return [...responses, ...others].some((atUs) => wholeMsUs(atUs) === untilUs);
+}
+
 function wholeMsUs(us: number): number {
   return Math.ceil(us / 1_000) * 1_000;
 }

@@ -106,7 +106,8 @@ function withJudgement(
     instead: isGone && !isUserCode ? insteadText(run, original) : undefined,
     removedSafeguard: removedSafeguard(world, original.scenario.world, isProtected),
   };
-  return { ...judged, bar: verdictOf(run, baseline, judgement, warningsOf(judged, judgement, baseline)) };
+  const bar = verdictOf(run, baseline, judgement, (written) => warningsOf(judged, judgement, baseline, written));
+  return { ...judged, bar };
 }
 
 function insteadText(run: ObservedRun, original: ObservedRun): string | undefined {

@@ -1,11 +1,16 @@
 /** Validates the files in media/chapters, and converts them to the tables that the product imports. The build runs it. */
+import type { LessonExperiments, OutcomeTable } from '../../../scenario/experiment';
 import { outlineOf } from '../../markdown/headings';
 import { predictionKey } from '../prediction-key';
+import { compileExperiments } from './experiments';
+import type { CompiledExperiments } from './experiments';
 import { WORDING_REFERENCE, checkReferences } from './references';
 import { chapterFile, scenarioEntry, wording } from './shape';
 import type { ChapterFile, Lesson, ScenarioEntry } from './shape';
 import { entriesOf, lessonsIn, parseSource, problemsOf, readValue } from './source';
 import type { Source, TextFile } from './source';
+import { createCatalogue } from './variants';
+import type { Models } from './variants';
 
 export interface PathSection {
   readonly title: string;
@@ -26,12 +31,15 @@ export interface ChapterTables {
     readonly revisions: Record<string, number>;
   };
   readonly lessons: Record<string, Lesson>;
+  readonly experiments: Record<string, LessonExperiments>;
+  readonly outcomes: OutcomeTable;
   readonly matching: { readonly keyPoints: Record<string, string[]>; readonly aspects: string[] };
 }
 
 export interface CompiledChapters {
   /** Absent if there is a problem. */
   readonly tables?: ChapterTables;
+  readonly expectations?: CompiledExperiments['expectations'];
   readonly problems: readonly string[];
 }
 
@@ -41,7 +49,7 @@ const SCENARIO = /([^/]+)\.scenario\.yaml$/;
 const NOTE = /^media\/notes\/([^/]+\/[^/]+)\.md$/;
 
 /** `files` has the chapters in book order, the wordings, the notes and the scenarios. */
-export function compileChapters(files: readonly TextFile[]): CompiledChapters {
+export function compileChapters(files: readonly TextFile[], models: Models): CompiledChapters {
   const sources = files.filter(({ path }) => CHAPTER.test(path)).map(parseSource);
   // A syntax error truncates the tree, so further checks would report lessons as missing.
   if (sources.some(({ report }) => report.hasErrors)) return { problems: sources.flatMap(problemsOf) };
@@ -57,8 +65,12 @@ export function compileChapters(files: readonly TextFile[]): CompiledChapters {
     'chapter note': files.flatMap(seeTargetsOf),
     wording: [...wordings.keys()],
   });
+  if (sources.some(({ report }) => report.hasErrors)) return { problems: sources.flatMap(problemsOf) };
+
+  const compiled = compileExperiments(chapters, entries, createCatalogue(files, models));
   const problems = sources.flatMap(problemsOf);
-  return problems.length > 0 ? { problems } : { problems, tables: tablesOf(values, entries, wordings) };
+  if (problems.length > 0) return { problems };
+  return { problems, tables: tablesOf(values, entries, wordings, compiled), expectations: compiled.expectations };
 }
 
 function readWordings(source: Source): [reference: string, wording: string][] {
@@ -83,14 +95,23 @@ function seeTargetsOf({ path, text }: TextFile): string[] {
   return [page, ...outlineOf(text).headings.map(({ anchor }) => `${page}#${anchor}`)];
 }
 
+function withoutExperiments({ buttons: _buttons, outcomes: _outcomes, ...lesson }: ScenarioEntry): Lesson {
+  const { question } = lesson;
+  if (question === undefined) return lesson;
+  return { ...lesson, question: { ...question, choices: question.choices.map(({ run: _, ...choice }) => choice) } };
+}
+
 function tablesOf(
   chapters: ReadonlyMap<string, ChapterFile | undefined>,
   entries: ReadonlyMap<string, ScenarioEntry>,
   wordings: ReadonlyMap<string, string>,
+  { table, experiments }: CompiledExperiments,
 ): ChapterTables {
   const tables: ChapterTables = {
     contents: { paths: {}, repeated: [], successors: {}, revisions: {} },
     lessons: {},
+    experiments,
+    outcomes: table,
     matching: { keyPoints: {}, aspects: [] },
   };
   for (const [id, chapter] of chapters) {
@@ -99,7 +120,8 @@ function tablesOf(
       tables.contents.revisions[`${see}:${number}`] = revision;
   }
   const expand = (point: string): string => point.replace(WORDING_REFERENCE, (name) => wordings.get(name) ?? name);
-  for (const [id, { name: _, keyPoints, showsOneAspect, repeatsPicture, replaces, ...lesson }] of entries) {
+  for (const [id, { name: _, keyPoints, showsOneAspect, repeatsPicture, replaces, ...rest }] of entries) {
+    const lesson = withoutExperiments(rest);
     if (Object.keys(lesson).length > 0) tables.lessons[id] = lesson;
     if (lesson.question?.revision !== undefined)
       tables.contents.revisions[predictionKey(id)] = lesson.question.revision;

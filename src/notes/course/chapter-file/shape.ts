@@ -1,10 +1,22 @@
 /** The keys of a chapter's file in media/chapters. A key that is added to `lessonFields` appears in `LESSONS`. */
 import { eventRule } from '../../../scenario/schema/rules';
-import { boolean, integer, list, optional, plainObject, record, required, text } from '../../../scenario/schema/shape';
+import {
+  boolean,
+  either,
+  integer,
+  list,
+  optional,
+  plain,
+  plainObject,
+  record,
+  required,
+  text,
+} from '../../../scenario/schema/shape';
 import type { CheckContext, RecordOf, Shape, ValueOf } from '../../../scenario/schema/shape';
 import { valueAt } from '../../../scenario/parse/yaml-tree';
 
 const MAX_ITEMS = 50;
+const MAX_LABEL_CHARS = 40;
 const prose = text(1000, '\\S', 'a text that is not empty');
 
 /** A wording becomes part of a regular expression. */
@@ -12,11 +24,75 @@ export const wording = text(1000, '^[^\\\\^.*+?()[\\]{}|]+$', 'words and commas'
 
 const revision = integer(2, 1000);
 
+/** The scenario parser checks the plain values, because their names depend on the lesson's model. */
+const wordsFields = {
+  verdict: optional(
+    record('a verdict', {
+      text: required(prose, 'The cause and its effect.'),
+      result: required(prose, 'The label at the ring.'),
+      at: optional(plainObject, 'The ringed event. Default: the violation that explains the colour.'),
+      highlight: required(plainObject, 'The cause.'),
+    }),
+    'The words of the run. Its colour and its warnings are generated.',
+  ),
+  like: optional(prose, 'The bundled scenario whose verdict is borrowed.'),
+  append: optional(boolean, 'Whether generated results follow the sentence. Default: only with "like".'),
+  expect: required(list(plainObject, 'an expectation', 1, MAX_ITEMS), 'The result that the text promises.'),
+};
+export type WordsEntry = RecordOf<typeof wordsFields>;
+
+const outcome = record(
+  'an outcome',
+  {
+    when: required(
+      either(plainObject, { map: plainObject, list: list(plainObject, 'ranges', 1, MAX_ITEMS) }),
+      'A value or a range `A..B` by the label of a control. A list is a union.',
+    ),
+    ...wordsFields,
+  },
+  { exactlyOne: ['verdict', 'like'] },
+);
+export type OutcomeEntry = ValueOf<typeof outcome>;
+
+/** In the order in which a stored change edits them: a section may refer to those before it. */
+export const CHANGED_SECTIONS = [
+  'until',
+  'nodes',
+  'params',
+  'seed',
+  'starts',
+  'network',
+  'clocks',
+  'disks',
+  'workload',
+  'faults',
+] as const;
+
+const change = record(
+  'a change',
+  Object.fromEntries([...CHANGED_SECTIONS, 'also'].map((key) => [key, optional(plain, 'As in a scenario.')])),
+);
+
+const experiment = record(
+  'an experiment',
+  {
+    label: optional(text(MAX_LABEL_CHARS), 'The text of the button, and the name of the what-if.'),
+    hint: optional(prose, 'How to make the change by hand in the editor.'),
+    controls: optional(plainObject, 'A value by the label of a control.'),
+    change: optional(change, 'The keys of a file that extends the lesson.'),
+    scenario: optional(prose, 'Another bundled scenario.'),
+    ...wordsFields,
+  },
+  { exactlyOne: ['controls', 'change', 'scenario'], check: (_, context) => checkExperiment(context) },
+);
+export type ExperimentEntry = ValueOf<typeof experiment>;
+
 const choice = record('a choice', {
   text: required(prose, 'An outcome, without its reason.'),
   // `checkChoices` rejects `false`.
   right: optional(boolean as Shape<true>, 'Marks the outcome of the run.'),
   reason: required(prose, 'Why the choice is right or wrong.'),
+  run: optional(experiment, 'The run that the choice describes, for “Show this run”.'),
 });
 
 const question = record(
@@ -43,13 +119,15 @@ const lessonFields = {
   rule: optional(prose, 'The general rule, which starts the ending.'),
   practice: optional(prose, 'The advice. It continues the words “In practice,”.'),
   cost: optional(prose, 'The cost of following the advice.'),
-  try: optional(prose, 'One sentence on what to try with the controls.'),
+  try: optional(prose, 'The task: what to find out with the controls or the buttons.'),
 };
 export type Lesson = RecordOf<typeof lessonFields>;
 
 export const scenarioEntry = record('a lesson', {
   name: optional(prose, 'The one name of the lesson. It starts the titles of the scenario and of the question.'),
   ...lessonFields,
+  buttons: optional(list(experiment, 'a button', 1, 2), 'The experiments of the task.'),
+  outcomes: optional(list(outcome, 'an outcome', 1, MAX_ITEMS), 'The words for the positions of the controls.'),
   replaces: optional(prose, 'The scenario whose progress, key points, figures and rank in searches it inherits.'),
   keyPoints: optional(list(wording, 'a key point', 1, MAX_ITEMS), 'What a text must say to explain the scenario.'),
   showsOneAspect: optional(boolean, 'The scenario comes first on its main topic, but shows only one aspect of it.'),
@@ -85,6 +163,15 @@ export const chapterFile = record('a chapter', {
 });
 
 export type ChapterFile = ValueOf<typeof chapterFile>;
+
+function checkExperiment(context: CheckContext): void {
+  const has = (key: string): boolean => context.tree(key) !== undefined;
+  if (has('verdict') && has('like')) context.error('like', 'too-many-keys', 'omit either "verdict" or "like"');
+  if (has('change') && !has('label')) context.error('change', 'missing-key', 'a "change" needs a "label"');
+  const words = ['verdict', 'like', 'append'].find(has);
+  if (!has('change') && words !== undefined)
+    context.error(words, 'too-many-keys', `only an experiment with "change" has "${words}"`);
+}
 
 function checkQuestion(context: CheckContext): void {
   if (context.tree('deciding') !== undefined && context.tree('lastShown') === undefined)

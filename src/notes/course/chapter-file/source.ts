@@ -18,6 +18,9 @@ export interface Source extends TextFile {
   readonly report: Report;
 }
 
+/** A mistake in one item of a chapter's file. The caller knows its place. */
+export class ChapterError extends Error {}
+
 const EMPTY: Tree = { kind: 'map', span: { start: 0, end: 0 }, entries: [] };
 
 export function parseSource({ path, text }: TextFile): Source {
