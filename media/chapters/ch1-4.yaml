@@ -35,6 +35,20 @@ scenarios:
     rule: If a change is made manually on only one server, a failover or a rebuild loses it.
     practice: make each change in a recipe under version control, and rebuild servers from it regularly. They are then *phoenix servers*.
     cost: Even an urgent fix must go through the recipe.
+    try: Without a crash, does the manual change survive a rebuild?
+    buttons:
+      - label: Rebuild both servers
+        change: { params: { rebuildEvery: 3.5s }, faults: [] }
+        verdict:
+          text: The manual change is not in the recipe, so the rebuild resets blue’s limit to 10 MB. blue then rejects the same upload.
+          result: blue rejects the same upload
+          highlight:
+            phrase: the rebuild resets blue’s limit to 10 MB
+            events: [{ kind: deliver, type: Build, node: blue }]
+            values: [{ at: { kind: timer, name: build, node: blue }, text: "10" }]
+        expect:
+          - { violated: same-request-same-answer }
+          - { event: { kind: deliver, type: TooLarge, from: blue } }
 
   canary-short:
     name: Short canary phase
@@ -58,6 +72,27 @@ scenarios:
     rule: A canary tests only a sample of the requests. A small sample without errors doesn’t show that a version is correct.
     practice: end the canary phase after enough requests, not after a fixed time.
     cost: With little traffic, a release then takes longer.
+    try: Find the smallest sample that reveals the bug in this run.
+    outcomes:
+      - when: { Requests in the sample: 1..7 }
+        verdict:
+          text: The sample contains no error, so the bug is released to all users, and some of their requests fail.
+          result: "sample too small: the bug is released"
+          highlight:
+            phrase: The sample contains no error
+            events: [{ kind: deliver, type: Report }]
+        expect: [{ violated: few-see-errors }, { atEnd: { node: stable, state: { version: new } } }]
+      - when: { Requests in the sample: 8..15 }
+        verdict:
+          text: The canary’s eighth request fails. The sample includes that error this time, so the release is rolled back.
+          result: the release is rolled back
+          at: { kind: deliver, type: Report }
+          highlight:
+            phrase: The canary’s eighth request fails
+            events: [{ kind: deliver, type: Failed }, { kind: deliver, type: Report }]
+        expect:
+          - { atEnd: { node: canary, state: { version: old } } }
+          - { event: { kind: deliver, type: Failed, count: 1 } }
 
   canary-long:
     name: Longer canary phase
@@ -79,6 +114,20 @@ scenarios:
     rule: If a bug fails 1 in n requests at random, a canary needs about 3 × n requests. The chance of at least one error is then 95%.
     practice: compute the sample size from the lowest error rate that you must detect, and automate the rollback.
     cost: The canary’s users still get errors, and a rollback doesn’t repair their data.
+    try: Do 15 requests also reveal a bug that fails one request in 50?
+    buttons:
+      - label: Make the bug rarer
+        change: { params: { bugPer10000: 200 } }
+        verdict:
+          text: All 15 requests succeed, so the bug is released, and a later request fails. This bug needs a sample of about 150 requests.
+          result: the rarer bug is released
+          at: { kind: deliver, type: Failed }
+          highlight:
+            phrase: All 15 requests succeed
+            events: [{ kind: deliver, type: Report }]
+        expect:
+          - { atEnd: { node: stable, state: { version: new } } }
+          - { event: { kind: deliver, type: Failed, from: stable } }
 
   fan-out-tail:
     name: Tail latency
@@ -104,6 +153,20 @@ scenarios:
     rule: A request that needs many backends waits for the slowest. With 100 independent backends, their slowest 1% of responses delay most pages.
     practice: monitor each backend’s p99 and p99.9, not its mean.
     cost: You must collect histograms, because percentiles can’t be averaged across servers.
+    try: Is the page faster if the backends’ median falls from 10 ms to 1 ms?
+    buttons:
+      - label: Lower the median
+        change: { params: { fast: 1ms } }
+        verdict:
+          text: 99 backends respond earlier, but the page waits for the slowest backend, “news”. So it still takes 1.04 s.
+          result: the page still takes 1.04 s
+          at: { kind: return }
+          highlight:
+            phrase: the slowest backend, “news”
+            events: [{ kind: deliver, type: PartDone, from: news }]
+        expect:
+          - { event: { kind: return, status: ok, result: news } }
+          - { event: { kind: timer, name: slow part, count: 1 } }
     keyPoints:
       - tail latenc, percentile, хвостов, перцентил, процентил
       - amplif, multiple call, backend call, усилен, нескольк вызов
@@ -124,12 +187,43 @@ scenarios:
           reason: All replicas then have long queues, and hedged requests add to their load.
         - text: A query that reads many rows.
           reason: The same query is slow on every replica.
+          run:
+            label: The query is slow on every backend
+            change: { params: { slowPer10000: 10000 } }
+            verdict:
+              text: The query is slow on every replica, so the hedged requests only double the load. The page takes 1.04 s.
+              result: hedging saves no time
+              at: { kind: return }
+              highlight:
+                phrase: the hedged requests
+                events:
+                  - { kind: deliver, type: Part, nth: 101 }
+                  - { kind: deliver, type: Part, nth: 102 }
+                  - { kind: deliver, type: Part, nth: 200 }
+            expect:
+              - { event: { kind: send, type: Part, count: 200 } }
+              - { event: { kind: timer, name: slow part, count: 200 } }
       highlight:
         - { kind: deliver, type: Part, nth: 101 }
         - { kind: deliver, type: PartDone, nth: 100 }
     rule: Hedging reduces tail latency if replicas are slow independently of each other.
     practice: hedge only requests that are safe to repeat, and wait for about the p95 first.
     cost: This adds about 5% more requests. During an overload it adds many more, so limit their rate.
+    try: How many extra requests does an earlier hedge cost?
+    buttons:
+      - label: Hedge after 20 ms
+        change: { params: { hedgeAfter: 20ms } }
+        verdict:
+          text: No response has arrived after 20 ms, so the frontend repeats all 100 requests. That doubles the load, and saves only 20 ms.
+          result: 100 extra requests save 20 ms
+          at: { kind: return }
+          highlight:
+            phrase: the frontend repeats all 100 requests
+            events:
+              - { kind: deliver, type: Part, nth: 101 }
+              - { kind: deliver, type: Part, nth: 102 }
+              - { kind: deliver, type: Part, nth: 200 }
+        expect: [{ event: { kind: send, type: Part, count: 200 } }, { event: { kind: return, status: ok } }]
 
   rolling-upgrade-loses-field:
     name: Rolling upgrade
@@ -195,6 +289,9 @@ scenarios:
         - text: A message from the other side.
           right: true
           reason: Without a message, the replica can’t know whether alice has written. It must risk a stale response, or give no result.
+          run:
+            controls: { bob reads at: 3.4s }
+            expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, result: closed } }]
         - text: A precisely synchronized clock.
           reason: A clock tells how old the copy is, but not whether a client has written since then.
       highlight: [{ kind: deliver, type: Value }]
@@ -202,6 +299,70 @@ scenarios:
     practice: "choose availability where stale data is harmless: for a count of likes, but not for a closed bridge."
     cost: Writes on both sides can conflict.
     try: "Move bob’s read. Then choose consistency: what does he get?"
+    outcomes:
+      - when: { bob reads at: 1s..1.4s, Consistency first: off }
+        verdict:
+          text: bob reads before alice writes, so the empty response is correct this time.
+          result: empty, but not stale
+          at: { kind: return, node: bob }
+          highlight:
+            phrase: bob reads before alice writes
+            events: [{ kind: deliver, type: Value }, { kind: deliver, type: Write }]
+        expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, status: ok } }]
+      - when: { bob reads at: 1.6s..2.8s, Consistency first: off }
+        like: cap-answer
+        append: false
+        expect: [{ violated: no-stale-read }]
+      - when: { bob reads at: 3s..3.2s, Consistency first: off }
+        verdict:
+          text: The partition has healed, but bob’s read arrives before the next gossip message, so he still misses alice’s write.
+          result: available, but stale
+          at: { kind: violation }
+          highlight:
+            phrase: bob’s read arrives before the next gossip message
+            events: [{ kind: deliver, type: Read }, { kind: deliver, type: Gossip, node: right }]
+        expect: [{ violated: no-stale-read }]
+      - when: { bob reads at: 3.4s..3.8s, Consistency first: off }
+        verdict:
+          text: The partition has healed, and gossip has updated bob’s replica, so he reads “closed” this time.
+          result: bob reads “closed”
+          at: { kind: return, node: bob }
+          highlight:
+            phrase: gossip has updated bob’s replica
+            events: [{ kind: deliver, type: Gossip, node: right }]
+        expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, result: closed } }]
+      - when: { bob reads at: 1s..1.4s, Consistency first: on }
+        verdict:
+          text: The isolated replica can’t reach a majority, so it rejects bob’s read. It can’t know whether alice has already written.
+          result: consistent, but unavailable
+          at: { kind: return, node: bob }
+          highlight:
+            phrase: can’t reach a majority
+            events:
+              - { kind: lose, type: Get, from: right, nth: 1 }
+              - { kind: lose, type: Get, from: right, nth: 2 }
+        expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, status: fail } }]
+      - when: { bob reads at: 1.6s..2.8s, Consistency first: on }
+        verdict:
+          text: The isolated replica can’t reach a majority, so it rejects bob’s read instead of returning a stale value.
+          result: consistent, but unavailable
+          at: { kind: return, node: bob }
+          highlight:
+            phrase: can’t reach a majority
+            events:
+              - { kind: lose, type: Get, from: right, nth: 1 }
+              - { kind: lose, type: Get, from: right, nth: 2 }
+        expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, status: fail } }]
+      - when: { bob reads at: 3s..3.8s, Consistency first: on }
+        verdict:
+          text: The partition heals before bob’s read arrives, so his replica reaches a majority, and he reads “closed” this time.
+          result: bob reads “closed”
+          at: { kind: return, node: bob }
+          highlight:
+            phrase: his replica reaches a majority
+            events: [{ kind: deliver, type: Got, node: right }]
+            votes: [{ at: { kind: quorum, node: right, reached: true }, voters: [left-1, right] }]
+        expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, result: closed } }]
     keyPoints:
       - cap theorem, теорем cap, cap теорем, ap
       - $NETWORK_PARTITION
@@ -223,6 +384,22 @@ scenarios:
         - text: Neither alice nor bob.
           right: true
           reason: A majority of four is three, and each side has two. More replicas don’t remove the trade-off.
+          run:
+            label: A fourth replica on bob’s side
+            change:
+              nodes: { client: [alice, bob], replica: [left-1, left-2, right-2, right] }
+              faults:
+                - partition: { at: 1s, until: 3s, groups: [[alice, left-1, left-2], [bob, right, right-2]] }
+            verdict:
+              text: Each side has two replicas, but a majority of four is three. So alice’s write and bob’s read are both rejected.
+              result: neither client is served
+              at: { kind: return, node: bob }
+              highlight:
+                phrase: Each side has two replicas
+                votes:
+                  - { at: { kind: quorum, node: left-1, nth: 2 }, voters: [left-1, left-2] }
+                  - { at: { kind: quorum, node: right, nth: 2 }, voters: [right, right-2] }
+            expect: [{ event: { kind: return, status: fail, count: 2 } }]
       highlight:
         - { kind: lose, type: Get, nth: 2 }
         - { kind: lose, type: Get, nth: 3 }
@@ -230,6 +407,30 @@ scenarios:
     practice: choose consistency for locks and unique names. etcd does so by default.
     cost: Quorums add latency, even without a partition.
     try: Heal the partition earlier. When does bob’s read succeed?
+    outcomes:
+      - when: { The partition heals at: 1.2s..2s }
+        verdict:
+          text: The partition heals before bob’s read arrives, so his replica reaches a majority, and he reads “closed” this time.
+          result: bob reads “closed”
+          at: { kind: return, node: bob }
+          highlight:
+            phrase: his replica reaches a majority
+            events: [{ kind: deliver, type: Got, node: right }]
+            votes: [{ at: { kind: quorum, node: right, reached: true }, voters: [left-1, right] }]
+        expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, result: closed } }]
+      - when:
+          - { The partition heals at: 2.2s..2.8s }
+          - { The partition heals at: 3.2s..3.6s }
+        verdict:
+          text: bob’s read arrives before the partition heals, so his replica can’t reach a majority, and rejects the read.
+          result: consistent, but unavailable
+          at: { kind: return, node: bob }
+          highlight:
+            phrase: can’t reach a majority
+            events:
+              - { kind: lose, type: Get, from: right, nth: 1 }
+              - { kind: lose, type: Get, from: right, nth: 2 }
+        expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, status: fail } }]
     keyPoints:
       - cap theorem, теорем cap, cap теорем, cp, requires lineariz, требует линеариз
       - $NETWORK_PARTITION

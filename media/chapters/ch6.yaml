@@ -28,6 +28,26 @@ scenarios:
         - text: 50 reads.
           right: true
           reason: Every read needs the same disk for 20 ms, however many CPUs there are.
+          run:
+            label: Four CPUs and four reads
+            change:
+              params: { cpus: 4 }
+              also:
+                workload:
+                  - { at: 2ms, client: web, op: get, args: { key: anna } }
+                  - { at: 3ms, client: web, op: get, args: { key: ben } }
+            verdict:
+              text: Four CPUs work in parallel, but they share one disk. So one response arrives every 20 ms, which is 50 per second.
+              result: one read every 20 ms
+              at: { kind: return, nth: 4 }
+              highlight:
+                phrase: one response arrives every 20 ms
+                events:
+                  - { kind: deliver, type: Value, nth: 1 }
+                  - { kind: deliver, type: Value, nth: 2 }
+                  - { kind: deliver, type: Value, nth: 3 }
+                  - { kind: deliver, type: Value, nth: 4 }
+            expect: [{ violated: nobody-waits }, { event: { kind: return, status: ok, count: 4 } }]
         - text: 100 reads.
           reason: That assumes four independent reads of 40 ms each, but they share one disk.
         - text: 200 reads.
@@ -35,6 +55,18 @@ scenarios:
     rule: Vertical scaling helps until a shared resource is fully used. All data still depends on one machine.
     practice: start with one machine, because it is the simplest design. Measure which resource is the bottleneck before you upgrade.
     cost: Large machines usually cost more per unit of capacity.
+    try: Which reads succeed if the machine crashes?
+    buttons:
+      - label: Crash machine-1
+        change: { also: { faults: [{ crash: { node: machine-1, at: 15ms } }] } }
+        verdict:
+          text: All CPUs and the disk are in one machine, so its crash makes both reads time out.
+          result: both reads time out
+          at: { kind: return, nth: 2 }
+          highlight:
+            phrase: its crash
+            values: [{ at: { kind: crash }, text: crashed }]
+        expect: [{ event: { kind: return, count: 2 } }, { event: { kind: return, status: ok, count: 0 } }]
     keyPoints:
       - shared memory, vertical scal, вертикальн масштаб, разделяем памят
       - cpu, bottleneck, процессор, узк мест
@@ -56,11 +88,48 @@ scenarios:
         - text: Yes, even in a different row.
           right: true
           reason: A machine writes a whole block back, and a block contains many rows.
+          run:
+            label: Two updates without locks
+            change:
+              params: { locking: false }
+              workload:
+                - { at: 0ms, client: web, op: put, args: { key: ben, value: Lyon } }
+                - { at: 1ms, client: web, op: put, args: { key: anna, value: Bonn } }
+            verdict:
+              text: machine-2 updates “anna”, but writes the whole block back with a stale “ben”. So the acknowledged update to “Lyon” is lost.
+              result: the update of “ben” is lost
+              at: { kind: violation, name: no-change-lost }
+              highlight:
+                phrase: writes the whole block back
+                events: [{ kind: deliver, type: Write, from: machine-2 }]
+            expect: [{ violated: no-change-lost }, { event: { kind: return, status: ok, count: 2 } }]
       lastShown: { kind: deliver, type: Block }
       highlight: [{ kind: deliver, type: Block }]
     rule: With a shared disk, any machine can serve any key. The storage and the locks between the machines limit scaling.
     practice: use shared storage to add CPUs or to replace a crashed machine without copying data.
     cost: The storage needs its own redundancy, because all machines depend on it.
+    try: Which reads succeed if a machine crashes? And if the disk crashes?
+    buttons:
+      - label: Crash machine-1
+        change: { also: { faults: [{ crash: { node: machine-1, at: 15ms } }] } }
+        verdict:
+          text: machine-2 can read every key from the shared disk. So web retries there after a timeout, and both reads succeed.
+          result: machine-2 serves both reads
+          at: { kind: return, nth: 2 }
+          highlight:
+            phrase: web retries there
+            events: [{ kind: deliver, type: Get, node: machine-2, nth: 2 }]
+        expect: [{ event: { kind: return, status: ok, count: 2 } }]
+      - label: Crash the disk
+        change: { also: { faults: [{ crash: { node: disk, at: 15ms } }] } }
+        verdict:
+          text: Both machines depend on one disk, so its crash makes both reads time out, even after a retry.
+          result: both reads time out
+          at: { kind: return, nth: 2 }
+          highlight:
+            phrase: its crash
+            values: [{ at: { kind: crash }, text: crashed }]
+        expect: [{ event: { kind: return, count: 2 } }, { event: { kind: return, status: ok, count: 0 } }]
     keyPoints:
       - shared disk, разделяем диск, общ диск
       - several machines, multiple machines, contention, array, нескольк машин, конкуренц, массив
@@ -83,6 +152,18 @@ scenarios:
     rule: With shared nothing, each new machine adds CPUs, memory and a disk. But a crash makes its keys unavailable, unless they have replicas.
     practice: scale horizontally when one machine is not enough, and replicate each part.
     cost: You must divide the keys, and route each request.
+    try: Which reads succeed if one machine crashes?
+    buttons:
+      - label: Crash machine-1
+        change: { also: { faults: [{ crash: { node: machine-1, at: 15ms } }] } }
+        verdict:
+          text: machine-1 crashes with the only copy of “ben”, so that read times out. machine-2 still serves “anna”.
+          result: “ben” is unavailable
+          at: { kind: return, nth: 2 }
+          highlight:
+            phrase: machine-1 crashes
+            values: [{ at: { kind: crash }, text: crashed }]
+        expect: [{ violated: every-request-answered }, { event: { kind: return, status: ok, result: Oslo } }]
     keyPoints:
       - shared nothing, horizontal scal, горизонтальн масштаб, без разделен ресурс
       - independent, own, distribut load, across, независим, собствен, распредел нагрузк
@@ -151,9 +232,35 @@ scenarios:
         - text: Hash only the sensor in each key.
           right: true
           reason: All keys of one sensor then have the same hash. Different sensors still spread over the shards.
+          run:
+            label: Hash only the sensor
+            change: { params: { by: prefix } }
+            verdict:
+              text: All keys of “garden” now have the same hash, so the scan queries only shard-3.
+              result: one shard serves the scan
+              at: { kind: return }
+              highlight:
+                phrase: the scan queries only shard-3
+                events: [{ kind: deliver, type: Scan }, { kind: deliver, type: Result }]
+            expect: [{ holds: scan-complete }, { event: { kind: send, type: Scan, count: 1 } }]
     rule: Hashing destroys the order of keys, so a range scan queries every shard and waits for the slowest.
     practice: "use a *compound key*: hash the sensor and the day, and sort by the time. Without the day, one sensor’s data grows on one shard without limit."
     cost: A scan across many days or sensors still queries many shards.
+    try: Can the scan finish if one of the four shards is down?
+    buttons:
+      - label: Crash shard-4
+        change: { also: { faults: [{ crash: { node: shard-4, at: 5ms } }] } }
+        verdict:
+          text: The scan needs a response from every shard. shard-4 is down, so the whole scan times out.
+          result: the scan times out
+          at: { kind: return }
+          highlight:
+            phrase: shard-4 is down
+            events: [{ kind: lose, type: Scan }]
+            values: [{ at: { kind: crash }, text: crashed }]
+        expect:
+          - { event: { kind: deliver, type: Result, count: 3 } }
+          - { event: { kind: return, status: ok, count: 0 } }
     keyPoints:
       - hash, хеш, хэш
       - range quer, range scan, запрос диапазон, диапазонн запрос, поиск диапазон, range запрос
@@ -174,10 +281,89 @@ scenarios:
         - text: Append a random digit to the key.
           right: true
           reason: That makes ten different keys, each with its own hash. The suffix is called a salt.
+          run:
+            label: Append a digit to the key
+            change: { params: { salt: 10 } }
+            verdict:
+              text: Each digit makes a different key, so these four writes go to four shards. A read must now fetch all ten keys.
+              result: four shards share the writes
+              at: { kind: deliver, type: Put, nth: 4 }
+              highlight:
+                phrase: Each digit makes a different key
+                events:
+                  - { kind: deliver, type: Put, nth: 1 }
+                  - { kind: deliver, type: Put, nth: 2 }
+                  - { kind: deliver, type: Put, nth: 3 }
+                  - { kind: deliver, type: Put, nth: 4 }
+                figure: [{ panel: 1, text: concert, result: true }]
+            expect: [{ holds: no-hot-shard }, { event: { kind: deliver, type: Put, node: shard-1, count: 1 } }]
     rule: Hashing spreads different keys, but not the requests for one key. More shards don’t help a hot key.
     practice: "split a key that gets too many writes with a varying suffix: a *salt*."
     cost: Each read must then fetch all salted keys. For too many reads, use a cache instead.
     try: Add salt values, and count the shards that receive writes.
+    outcomes:
+      - when: { Number of salt values: 1 }
+        verdict:
+          text: With one salt value, all writes still have the same key, so they queue at one shard.
+          result: all writes queue at one shard
+          highlight:
+            phrase: all writes still have the same key
+            events:
+              - { kind: deliver, type: Put, nth: 1 }
+              - { kind: deliver, type: Put, nth: 2 }
+              - { kind: deliver, type: Put, nth: 3 }
+              - { kind: deliver, type: Put, nth: 4 }
+            figure: [{ panel: 1, text: concert, result: true }]
+        expect: [{ violated: no-hot-shard }, { event: { kind: deliver, type: Put, node: shard-1, count: 4 } }]
+      - when: { Number of salt values: 2 }
+        verdict:
+          text: The salt turns “concert” into two keys, so two shards share the writes. A read must now fetch both keys.
+          result: two shards share the writes
+          at: { kind: deliver, type: Put, nth: 4 }
+          highlight:
+            phrase: two keys
+            events: [{ kind: deliver, type: Put, nth: 1 }, { kind: deliver, type: Put, nth: 2 }]
+            figure: [{ panel: 1, text: concert, result: true }]
+        expect:
+          - { holds: no-hot-shard }
+          - { event: { kind: deliver, type: Put, node: shard-2 } }
+          - { event: { kind: deliver, type: Put, node: shard-4 } }
+      - when: { Number of salt values: 3 }
+        verdict:
+          text: The salt turns “concert” into three keys, so three shards share the writes. A read must now fetch all three keys.
+          result: three shards share the writes
+          at: { kind: deliver, type: Put, nth: 4 }
+          highlight:
+            phrase: three keys
+            events:
+              - { kind: deliver, type: Put, nth: 1 }
+              - { kind: deliver, type: Put, nth: 2 }
+              - { kind: deliver, type: Put, nth: 3 }
+            figure: [{ panel: 1, text: concert, result: true }]
+        expect:
+          - { holds: no-hot-shard }
+          - { event: { kind: deliver, type: Put, node: shard-2 } }
+          - { event: { kind: deliver, type: Put, node: shard-3 } }
+          - { event: { kind: deliver, type: Put, node: shard-4 } }
+      - when: { Number of salt values: 4 }
+        verdict:
+          text: The salt turns “concert” into four keys, so four shards share the writes. A read must now fetch all four keys.
+          result: four shards share the writes
+          at: { kind: deliver, type: Put, nth: 4 }
+          highlight:
+            phrase: four keys
+            events:
+              - { kind: deliver, type: Put, nth: 1 }
+              - { kind: deliver, type: Put, nth: 2 }
+              - { kind: deliver, type: Put, nth: 3 }
+              - { kind: deliver, type: Put, nth: 4 }
+            figure: [{ panel: 1, text: concert, result: true }]
+        expect:
+          - { holds: no-hot-shard }
+          - { event: { kind: deliver, type: Put, node: shard-1 } }
+          - { event: { kind: deliver, type: Put, node: shard-2 } }
+          - { event: { kind: deliver, type: Put, node: shard-3 } }
+          - { event: { kind: deliver, type: Put, node: shard-4 } }
     keyPoints:
       - hot key, celebrit, same key, single key, знаменитост, одного ключ, одному ключ, горяч ключ
       - hot, skew, горяч, нагрузк
@@ -204,6 +390,21 @@ scenarios:
     rule: With local indexes, a write needs one shard, but a query by the indexed field needs every shard.
     practice: shard by a field that most queries contain, such as the customer ID. Those queries then need one shard.
     cost: All other queries wait for the slowest shard.
+    try: shard-1 has no soup recipe. Does the query succeed without it?
+    buttons:
+      - label: Crash shard-1
+        change: { also: { faults: [{ crash: { node: shard-1, at: 12ms } }] } }
+        verdict:
+          text: alice can’t know that the crashed shard-1 has no match. So she waits for its response, and her query times out.
+          result: the query fails
+          at: { kind: return, name: query }
+          highlight:
+            phrase: the crashed shard-1
+            events: [{ kind: lose, type: Query }]
+            values: [{ at: { kind: crash }, text: crashed }]
+        expect:
+          - { event: { kind: deliver, type: Matches, count: 2 } }
+          - { event: { kind: return, name: query, status: fail } }
     keyPoints:
       - local index, document partition, index by document, локальн индекс, по документ
       - scatter, all partitions, every partition, own secondary, own index, все секци, всем секци, все партици, все шард, свои индекс, свой индекс
@@ -223,10 +424,41 @@ scenarios:
           reason: No replica of the index has received the update yet.
         - text: Wait one second before the query.
           reason: That usually works, but a fault or a long queue can delay the update for longer.
+          run:
+            label: Wait 1 s, and lose the index update
+            change:
+              workload:
+                - { at: 0ms, client: alice, op: put, args: { key: miso, term: soup } }
+                - { at: 1010ms, client: alice, op: query, args: { term: soup } }
+              faults: [{ lose: { type: Index, from: shard-3, to: shard-1, nth: 1 } }]
+              until: 1.2s
+            verdict:
+              text: alice waits for one second, but the index update is lost. Its retry arrives after her query, so she still misses “miso”.
+              result: the query misses “miso”
+              at: { kind: violation }
+              highlight:
+                phrase: the index update is lost
+                events: [{ kind: lose }, { kind: deliver, type: Index }]
+            expect: [{ violated: fresh-query }, { event: { kind: return, name: query, result: [pho] } }]
       highlight: [{ kind: send, type: Index }]
     rule: With a global index, a query for one value needs one shard, but a write can need several. If the index is updated asynchronously, queries can be stale.
     practice: don’t check uniqueness with DynamoDB’s global indexes, which lag.
     cost: Avoiding the lag needs transactions across shards.
+    try: Move alice’s query. When does she find “miso”?
+    outcomes:
+      - when: { alice queries at: 15ms..25ms }
+        like: index-global-stale
+        append: false
+        expect: [{ violated: fresh-query }, { event: { kind: return, name: query, result: [pho] } }]
+      - when: { alice queries at: 30ms..50ms }
+        verdict:
+          text: The index update reaches shard-1 before the query, so alice finds “miso” this time.
+          result: the query finds “miso”
+          at: { kind: return, name: query }
+          highlight:
+            phrase: The index update reaches shard-1 before the query
+            events: [{ kind: deliver, type: Index }, { kind: deliver, type: Query }]
+        expect: [{ holds: fresh-query }, { event: { kind: return, name: query, result: [miso, pho] } }]
     keyPoints:
       - global index, term partition, index by term, глобальн индекс, по терм
       - async, not immediately, асинхрон, не сразу
@@ -246,9 +478,41 @@ scenarios:
         - text: About 91%.
           right: true
           reason: A key stays only if both remainders are equal. That is true for 1 key in 11.
+          run:
+            label: Grow from 10 to 11 nodes
+            change:
+              params: { members: 10 }
+              nodes: { node: 11 }
+              workload: [{ at: 0ms, client: planner, op: resize, args: { nodes: 11 } }]
+            verdict:
+              text: Only 1 hash in 11 has the same remainder for 10 and for 11 nodes, so 91% of the keys move.
+              result: 91% of keys move
+              highlight:
+                phrase: 91% of the keys move
+                events: [{ kind: return }]
+                figure: [{ panel: 2, text: moved }, { panel: 2, text: moved, result: true }]
+            expect: [{ violated: moves-little }, { event: { kind: return, result: 90.8 % moved } }]
     rule: With hash mod N, adding one node moves most keys. The larger the cluster, the larger the share that moves.
     practice: don’t compute a key’s node from the number of nodes. Assign keys to fixed partitions, and partitions to nodes.
     cost: You must then store that assignment.
+    try: Do more keys move if the cluster doubles, from 3 to 6 nodes?
+    buttons:
+      - label: Grow to 6 nodes
+        change:
+          nodes: { node: 6 }
+          workload: [{ at: 0ms, client: planner, op: resize, args: { nodes: 6 } }]
+        verdict:
+          text: 6 is a multiple of 3, so keys move only to the new nodes. This time, 50% of the keys move instead of 75%.
+          result: 50% of keys move
+          at: { kind: return }
+          highlight:
+            phrase: keys move only to the new nodes
+            events:
+              - { kind: deliver, type: Keys, nth: 1 }
+              - { kind: deliver, type: Keys, nth: 2 }
+              - { kind: deliver, type: Keys, nth: 3 }
+            figure: [{ panel: 2, text: moved }, { panel: 2, text: moved, result: true }]
+        expect: [{ holds: moves-little }, { event: { kind: return, result: 49.7 % moved } }]
     keyPoints:
       - mod n, modulo, % n, по модулю, остат делен
       - move, moving, перемещ, перенос, перенес, переезж, перераспредел
@@ -271,6 +535,21 @@ scenarios:
     rule: With fixed partitions, only the new node’s share of the keys moves. The number of partitions limits the size of the cluster.
     practice: create several partitions for each node of the largest cluster that you expect. Redis Cluster has 16,384 in total.
     cost: Each partition adds overhead, and requests need the map.
+    try: Do four nodes get equal shares of only 6 partitions?
+    buttons:
+      - label: Use 6 partitions
+        change: { params: { partitions: 6 } }
+        verdict:
+          text: Only whole partitions move, so node-1 and node-2 keep two each. They store twice as many keys as node-3 and node-4.
+          result: the shares are unequal
+          at: { kind: deliver, type: Keys }
+          highlight:
+            phrase: Only whole partitions move
+            events: [{ kind: deliver, type: Keys }]
+            figure: [{ panel: 2, text: moved }, { panel: 3, row: node-4, result: true }]
+        expect:
+          - { atEnd: { node: node-3, state: { keys: 1987 } } }
+          - { atEnd: { node: node-4, state: { keys: 2037 } } }
     keyPoints:
       - fixed number partition, more partitions than, фиксированн числ, фиксированн количеств
       - $SHARD
@@ -289,6 +568,9 @@ scenarios:
         - text: Each node checks requests against its own map.
           right: true
           reason: node-1 knows that it has given the partition away, so it can redirect alice to node-2.
+          run:
+            controls: { MOVED redirect: on }
+            expect: [{ holds: key-has-one-home }, { event: { kind: deliver, type: Moved } }]
         - text: One proxy routes the requests of all clients.
           reason: The proxy also has a copy of the map, which can be stale too.
       highlight: [{ kind: deliver, type: Add }]
@@ -296,6 +578,16 @@ scenarios:
     practice: use a client that follows redirects. Redis Cluster responds with `MOVED` and the new owner.
     cost: A redirect adds one round trip.
     try: Turn on the redirect. Which total does alice get?
+    outcomes:
+      - when: { MOVED redirect: on }
+        verdict:
+          text: node-1 redirects alice to the owner, node-2, so she gets the correct total, 15. The redirect adds one round trip.
+          result: "the correct total: 15"
+          at: { kind: return, node: alice }
+          highlight:
+            phrase: node-1 redirects alice
+            events: [{ kind: deliver, type: Moved }, { kind: deliver, type: Add, node: node-2 }]
+        expect: [{ holds: nothing-lost }, { event: { kind: return, node: alice, result: 15 } }]
     keyPoints:
       - routing, маршрутизац
       - $SHARD

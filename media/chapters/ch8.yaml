@@ -21,15 +21,61 @@ scenarios:
       choices:
         - text: alice waits longer before she retries.
           reason: A lost reply never arrives, so she would only retry later.
+          run:
+            controls: { Timeout: 200ms }
+            expect: [{ violated: charged-at-most-once }]
         - text: The shop looks up each order number.
           right: true
           reason: Only the shop knows that it has charged her. But this shop doesn’t check the number.
+          run:
+            controls: { Idempotency key: on }
+            expect:
+              - { holds: charged-at-most-once }
+              - { event: { kind: deliver, node: shop, ignored: already seen } }
         - text: alice sends both of her requests over TCP.
           reason: TCP removes duplicate packets. To TCP, a retry by the application is new data.
     rule: "A timeout doesn’t say whether the request took effect. A retry is safe only if the operation is *idempotent*: repeating it changes nothing."
     practice: give each order an ID, an *idempotency key*, and reuse it in each retry.
     cost: The server must store and check the keys.
     try: Vary the timeout, then turn on the key. Count the charges.
+    outcomes:
+      - when: { Timeout: 20ms..40ms, Idempotency key: off }
+        verdict:
+          text: The reply is lost and alice retries, so she is charged twice. Her retry times out before its reply arrives.
+          result: alice is charged twice
+          highlight:
+            phrase: The reply is lost and alice retries
+            events: [{ kind: lose, type: Reply }, { kind: deliver, node: shop, nth: 2 }]
+        expect:
+          - { violated: charged-at-most-once }
+          - { event: { kind: deliver, node: alice, ignored: no longer waiting } }
+      - when: { Timeout: 50ms..100ms, Idempotency key: off }
+        like: reply-lost
+        append: false
+        expect: [{ violated: charged-at-most-once }, { event: { kind: return, status: ok } }]
+      - when: { Timeout: 110ms..200ms, Idempotency key: off }
+        verdict:
+          text: alice waits longer, but the lost reply never arrives. She retries, so the shop still charges her twice.
+          result: alice is charged twice
+          highlight:
+            phrase: the lost reply never arrives
+            events: [{ kind: lose, type: Reply }, { kind: deliver, node: shop, nth: 2 }]
+        expect: [{ violated: charged-at-most-once }, { event: { kind: return, status: ok } }]
+      - when: { Timeout: 20ms, Idempotency key: on }
+        verdict:
+          text: The shop recognizes the key, so alice is charged only once. But her retry times out before its reply arrives.
+          result: alice is charged only once
+          at: { kind: deliver, node: shop, ignored: already seen }
+          highlight:
+            phrase: recognizes the key
+            events: [{ kind: deliver, node: shop, nth: 1 }, { kind: deliver, node: shop, nth: 2 }]
+        expect:
+          - { holds: charged-at-most-once }
+          - { event: { kind: deliver, node: alice, ignored: no longer waiting } }
+      - when: { Timeout: 30ms..200ms, Idempotency key: on }
+        like: reply-lost-with-key
+        append: false
+        expect: [{ holds: charged-at-most-once }, { event: { kind: return, status: ok } }]
     keyPoints:
       - response lost, reply lost, acknowledg lost, ответ потер, потер ответ, ответ теря
       - request, $RETRY, network, запрос, сет
@@ -52,7 +98,22 @@ scenarios:
     rule: With an idempotency key, a request can arrive many times and take effect only once.
     practice: store the key and the charge in one transaction, with a unique constraint on the key.
     cost: A key must be stored as long as a retry can arrive, so limit how long clients may retry.
-    try: Turn the key off, and count the charges.
+    try: What does alice know if the second reply is lost too?
+    buttons:
+      - label: Lose the second reply
+        hint: Or point to its arrow, and click “Lose this message”.
+        change: { also: { faults: [{ lose: { type: Reply, from: shop, to: alice, nth: 2 } }] } }
+        verdict:
+          text: Both replies are lost, so alice times out and doesn’t know that she has paid. The key still prevents a second charge.
+          result: charged once, but alice doesn’t know
+          at: { kind: return }
+          highlight:
+            phrase: Both replies are lost
+            events: [{ kind: lose, nth: 1 }, { kind: lose, nth: 2 }]
+        expect:
+          - { holds: charged-at-most-once }
+          - { event: { kind: deliver, node: shop, ignored: already seen } }
+          - { event: { kind: return, status: ok, count: 0 } }
     keyPoints:
       - idempot, dedup, идемпотент, дедуп
       - $RETRY, twice, дважды
@@ -101,6 +162,20 @@ scenarios:
     practice: measure your delays, add a margin, and make jobs idempotent.
     cost: But a long timeout detects a real crash late.
     try: Find the shortest timeout that sends only one e-mail in this run.
+    outcomes:
+      - when: { Timeout: 1.1s..2.1s }
+        like: timeout-short
+        append: false
+        expect: [{ violated: sent-once }, { violated: strong-accuracy }]
+      - when: { Timeout: 2.3s..5s }
+        verdict:
+          text: The late heartbeat of node-1 arrives before the timeout, so ann gets only one e-mail this time.
+          result: ann gets one e-mail
+          at: { kind: deliver, type: Email }
+          highlight:
+            phrase: The late heartbeat of node-1 arrives before the timeout
+            events: [{ kind: deliver, type: Heartbeat, from: node-1, nth: 2 }]
+        expect: [{ holds: strong-accuracy }, { event: { kind: deliver, type: Email, count: 1 } }]
     keyPoints:
       - $TIMEOUT
       - short, prematur, коротк, слишком мал, маленьк, преждевремен
@@ -118,14 +193,56 @@ scenarios:
       choices:
         - text: A shorter timeout.
           reason: Faster failover leaves a busy node even less time for its heartbeat.
+          run:
+            label: A timeout of 1.5 s
+            change: { params: { timeout: 1.5s } }
+            verdict:
+              text: With a shorter timeout, the jobs of node-1 overload node-2 earlier. The dispatcher still suspects both running nodes.
+              result: both nodes are falsely suspected
+              at: { kind: violation, name: some-node-left }
+              highlight:
+                phrase: the jobs of node-1 overload node-2 earlier
+                events:
+                  - { kind: deliver, type: Job, node: node-2, nth: 2 }
+                  - { kind: deliver, type: Job, node: node-2, nth: 3 }
+            expect: [{ violated: some-node-left }]
         - text: A limit on each queue.
           right: true
           reason: A node then rejects extra jobs, so little work is ahead of its heartbeat.
+          run:
+            label: A queue limit of one job
+            change: { params: { queueLimit: 1 } }
+            verdict:
+              text: node-1 rejects e-mail 3, so node-2 gets only one extra job, and its heartbeat is on time. node-1 is still falsely suspected.
+              result: only node-1 is suspected
+              at: { kind: violation, name: strong-accuracy }
+              highlight:
+                phrase: node-1 rejects e-mail 3
+                events: [{ kind: deliver, type: Refused }, { kind: deliver, type: Heartbeat, from: node-2, nth: 2 }]
+            expect:
+              - { holds: some-node-left }
+              - { violated: strong-accuracy }
+              - { event: { kind: return, status: fail, count: 1 } }
         - text: More retries of each job.
           reason: Retries add load to a node that is already overloaded.
     rule: Failover adds load to the remaining nodes. If they are already busy, one false suspicion can stop the whole system.
     practice: keep spare capacity, and reject work when a queue is full. This is called *load shedding*.
     cost: Some requests then fail, so that the others can succeed.
+    try: Does a real crash of node-1 also overload node-2?
+    buttons:
+      - label: Crash node-1
+        hint: "Or right-click its lane: Node and Network > Crash Node Here."
+        change: { also: { faults: [{ crash: { node: node-1, at: 1s } }] } }
+        verdict:
+          text: node-1 is really down, but its jobs still overload node-2. So the dispatcher suspects the healthy node-2 too.
+          result: node-2 is falsely suspected
+          at: { kind: violation, name: some-node-left }
+          highlight:
+            phrase: its jobs still overload node-2
+            events:
+              - { kind: deliver, type: Job, node: node-2, nth: 2 }
+              - { kind: deliver, type: Job, node: node-2, nth: 3 }
+        expect: [{ violated: some-node-left }, { atEnd: { node: node-2, status: up } }]
 
   retry-storm:
     name: Retry storm
@@ -137,11 +254,24 @@ scenarios:
       choices:
         - text: A shorter timeout for each attempt.
           reason: The clients would retry more often, so the queue would grow faster.
+          run:
+            label: A timeout of 150 ms
+            change: { params: { timeout: 150ms }, until: 800ms }
+            verdict:
+              text: The clients retry more often, so the queue grows faster. Neither search succeeds.
+              result: the queue grows faster
+              highlight:
+                phrase: The clients retry more often
+                events: [{ kind: deliver, type: Request, nth: 4 }, { kind: deliver, type: Request, nth: 5 }]
+            expect: [{ violated: no-retry-storm }, { event: { kind: return, status: ok, count: 0 } }]
         - text: A larger queue in the server.
           reason: This queue already has no limit. In a long queue, each request times out before its turn.
         - text: A growing wait before retries.
           right: true
           reason: The retry rate falls below the server’s capacity, so the queue drains.
+          run:
+            controls: { Backoff: on }
+            expect: [{ holds: no-retry-storm }, { event: { kind: return, status: ok, count: 2 } }]
     rule: Retries add load when a server is already slow. They can keep it overloaded after the original fault has ended.
     practice: retry only idempotent requests, and limit the attempts. Wait for a random time before each retry, and double the maximum wait each time (*exponential backoff*).
     cost: A request that needs a retry then takes longer.
@@ -173,6 +303,22 @@ scenarios:
     rule: TCP turns packet loss into delay. A reliable layer can hide the faults below it, but not the time that it needs to repair them.
     practice: use TCP where every byte matters, as in queries and replication.
     cost: Latency then varies, so timeouts must include retransmissions.
+    try: How late is the audio if the retransmission is lost too?
+    buttons:
+      - label: Lose the retransmission
+        hint: Or point to its arrow, and click “Lose this message”.
+        change: { also: { faults: [{ lose: { type: Retransmit, from: alice, to: bob, nth: 1 } }] } }
+        verdict:
+          text: The retransmission is lost, and TCP doubles its timeout to 400 ms. So the audio is 570 ms late instead of 170 ms.
+          result: the audio is 570 ms late
+          at: { kind: violation }
+          highlight:
+            phrase: The retransmission is lost
+            events: [{ kind: lose, type: Retransmit }]
+        expect:
+          - { holds: nothing-lost }
+          - { violated: steady-delay }
+          - { event: { kind: send, type: Retransmit, count: 2 } }
 
   frame-lost-udp:
     name: UDP
@@ -194,6 +340,19 @@ scenarios:
     rule: "UDP trades reliability for a steadier delay: a lost packet stays lost, and delays no other packet."
     practice: use UDP where late data is useless, as in voice and video calls.
     cost: The application must handle missing, duplicate and reordered packets.
+    try: Does bob play a frame that arrives 50 ms late?
+    buttons:
+      - label: Delay frame 3
+        hint: Or drag the end of its arrow.
+        change: { also: { faults: [{ delay: { type: Frame, from: alice, to: bob, nth: 3, by: 50ms } }] } }
+        verdict:
+          text: Frame 3 arrives after its time to play, so bob discards it. In this call, a late frame causes the same gap as a lost frame.
+          result: frames 2 and 3 are never played
+          at: { kind: violation }
+          highlight:
+            phrase: Frame 3 arrives after its time to play
+            events: [{ kind: deliver, type: Frame, nth: 2 }]
+        expect: [{ event: { kind: deliver, ignored: too late to be played, count: 1 } }]
 
   adaptive-timeouts:
     name: Adaptive timeouts
@@ -216,6 +375,21 @@ scenarios:
     rule: An adaptive timeout follows the measured delays, so it needs less tuning than a fixed timeout. It still can’t tell a slow node from a crashed node.
     practice: compute timeouts from measured response times, and keep a minimum margin for sudden delays. Cassandra and Akka use φ accrual.
     cost: After a slow period, a real crash is detected later.
+    try: Can a sudden, much longer delay make φ suspect a running server?
+    buttons:
+      - label: Raise the RTT to 800 ms
+        change:
+          faults:
+            - slow: { node: server, at: 1.9s, factor: 20 }
+            - crash: { node: server, at: 4.5s }
+        verdict:
+          text: The RTT jumps from 40 ms to 800 ms, so φ reaches its threshold before the response arrives. All three detectors suspect a running server.
+          result: φ makes a mistake too
+          at: { kind: violation, name: phi-accurate }
+          highlight:
+            phrase: φ reaches its threshold
+            figure: [{ text: suspicion level φ }, { text: "False suspicions: φ" }]
+        expect: [{ violated: phi-accurate }, { violated: tcp-accurate }, { violated: fixed-accurate }]
     keyPoints:
       - adjust timeout, accrual, adaptive timeout, адаптивн тайм, подстраива тайм
       - measur, distribution, jitter, измер, наблюда, распределен, observed
@@ -235,10 +409,57 @@ scenarios:
         - text: A clock that counts from the last boot.
           right: true
           reason: This is a monotonic clock. It never jumps back, but it gives no date.
+          run:
+            controls: { Monotonic clock: on }
+            expect: [{ holds: elapsed-accurate }, { event: { kind: return, result: 80000, count: 3 } }]
     rule: A time-of-day clock can jump, even backward. Measure durations with a *monotonic clock*, which only moves forward.
     practice: use a monotonic clock for timeouts (`time.monotonic()` in Python).
     cost: You can’t compare its readings between machines.
     try: Move the jump outside the queries. Then use the switch.
+    outcomes:
+      - when:
+          - { NTP steps the clock at: 100ms..200ms, Monotonic clock: off }
+          - { NTP steps the clock at: 300ms..400ms, Monotonic clock: off }
+          - { NTP steps the clock at: 500ms, Monotonic clock: off }
+        verdict:
+          text: The clock jumps while no query is running, so alice measures each query correctly this time.
+          result: each query measures 80 ms
+          at: { kind: return, nth: 3 }
+          highlight:
+            phrase: The clock jumps while no query is running
+            events: [{ kind: clock-set }]
+        expect: [{ holds: elapsed-accurate }, { event: { kind: return, result: 80000, count: 3 } }]
+      - when: { NTP steps the clock at: 220ms..280ms, Monotonic clock: off }
+        like: clock-step
+        append: false
+        expect: [{ violated: elapsed-not-negative }, { event: { kind: return, result: -70000, count: 1 } }]
+      - when: { NTP steps the clock at: 420ms..480ms, Monotonic clock: off }
+        verdict:
+          text: NTP steps the clock back between the two readings of the third query, so alice measures −70 ms.
+          result: a negative duration
+          highlight:
+            phrase: NTP steps the clock back between the two readings
+            events: [{ kind: clock-set }]
+            values: [{ at: { kind: clock, node: alice, nth: 5 } }, { at: { kind: clock, node: alice, nth: 6 } }]
+        expect: [{ violated: elapsed-not-negative }, { event: { kind: return, result: -70000, count: 1 } }]
+      - when: { NTP steps the clock at: 100ms..400ms, Monotonic clock: on }
+        verdict:
+          text: NTP doesn’t step the monotonic clock, so alice measures the correct 80 ms for each query.
+          result: "the correct duration: 80 ms"
+          at: { kind: return, nth: 2 }
+          highlight:
+            phrase: the monotonic clock
+            values: [{ at: { kind: clock, node: alice, nth: 3 } }, { at: { kind: clock, node: alice, nth: 4 } }]
+        expect: [{ holds: elapsed-accurate }, { event: { kind: return, result: 80000, count: 3 } }]
+      - when: { NTP steps the clock at: 420ms..500ms, Monotonic clock: on }
+        verdict:
+          text: NTP doesn’t step the monotonic clock, so alice measures the correct 80 ms for each query.
+          result: "the correct duration: 80 ms"
+          at: { kind: return, nth: 3 }
+          highlight:
+            phrase: the monotonic clock
+            values: [{ at: { kind: clock, node: alice, nth: 5 } }, { at: { kind: clock, node: alice, nth: 6 } }]
+        expect: [{ holds: elapsed-accurate }, { event: { kind: return, result: 80000, count: 3 } }]
     keyPoints:
       - time of day, wall clock, часы истинного, часы реального, часы времени суток
       - jump, backward, back in time, reset, скач, прыг, назад
@@ -253,9 +474,15 @@ scenarios:
       choices:
         - text: More than 2 ms.
           reason: With a skew of 3 ms, bob’s timestamp is still higher. The time between the two writes decides.
+          run:
+            controls: { Clock of node-1 is ahead by: 3ms }
+            expect: [{ holds: later-write-survives }]
         - text: More than 10 ms.
           right: true
           reason: The order reverses when the skew exceeds the time between the writes. Here the skew is 20 ms.
+          run:
+            controls: { Clock of node-1 is ahead by: 11ms }
+            expect: [{ violated: later-write-survives }]
         - text: More than 12 ms.
           reason: Both requests take 2 ms, so the nodes read their clocks only 10 ms apart.
       lastShown: { kind: send, type: Add, from: bob }
@@ -264,6 +491,50 @@ scenarios:
     practice: write each key only once, or order writes with counters, such as *version vectors*.
     cost: With version vectors, the application must merge concurrent writes.
     try: Find the largest skew that keeps bob’s write.
+    outcomes:
+      - when: { Clock of node-1 is ahead by: 0ms..9ms, Version vectors: off }
+        verdict:
+          text: The skew is less than the 10 ms between the writes, so bob’s write has the higher timestamp and is kept this time.
+          result: the later write is kept
+          at: { kind: deliver, type: Replicate, node: node-1 }
+          highlight:
+            phrase: The skew is less than the 10 ms between the writes
+            values:
+              - { at: { kind: clock, node: node-1 }, text: clock }
+              - { at: { kind: clock, node: node-2 }, text: clock }
+        expect: [{ holds: later-write-survives }, { holds: converged }]
+      - when: { Clock of node-1 is ahead by: 10ms, Version vectors: off }
+        verdict:
+          text: Both writes get the timestamp 12 ms. In a tie, the higher node name wins, so bob’s write on node-2 is kept this time.
+          result: the later write wins the tie
+          at: { kind: deliver, type: Replicate, node: node-1 }
+          highlight:
+            phrase: Both writes get the timestamp 12 ms
+            values:
+              - { at: { kind: clock, node: node-1 }, text: clock }
+              - { at: { kind: clock, node: node-2 }, text: clock }
+        expect: [{ holds: later-write-survives }, { holds: converged }]
+      - when: { Clock of node-1 is ahead by: 11ms..50ms, Version vectors: off }
+        verdict:
+          text: The skew exceeds the 10 ms between the writes, so bob’s later write has the lower timestamp and is discarded.
+          result: the later write is lost
+          highlight:
+            phrase: The skew exceeds the 10 ms between the writes
+            values:
+              - { at: { kind: clock, node: node-1 }, text: clock }
+              - { at: { kind: clock, node: node-2 }, text: clock }
+        expect: [{ violated: later-write-survives }]
+      - when: { Version vectors: on }
+        verdict:
+          text: The version vector of bob’s write includes alice’s write, so both nodes keep his value 2, whatever the skew.
+          result: the later write is kept
+          at: { kind: deliver, type: Replicate, node: node-1 }
+          highlight:
+            phrase: The version vector of bob’s write includes alice’s write
+            events:
+              - { kind: deliver, type: Replicate, node: node-2 }
+              - { kind: deliver, type: Replicate, node: node-1 }
+        expect: [{ holds: later-write-survives }, { holds: converged }]
     keyPoints:
       - $LAST_WRITE_WINS, clock skew, lagging clock
       - $CLOCK, $TIMESTAMP
@@ -280,6 +551,20 @@ scenarios:
       choices:
         - text: A was written before B.
           reason: Counters don’t measure time. A node that has received little can write late with a low counter.
+          run:
+            label: carol receives no post
+            change: { also: { faults: [{ lose: { type: Post, to: carol } }] } }
+            verdict:
+              text: carol has received no post, so “sushi” gets the timestamp 1. It is written after “yes!”, which has the timestamp 3.
+              result: written last, with the timestamp 1
+              at: { kind: send, node: carol, nth: 1 }
+              highlight:
+                phrase: carol has received no post
+                events: [{ kind: lose, nth: 1 }, { kind: lose, nth: 2 }]
+            expect:
+              - { holds: cause-first }
+              - { event: { kind: deliver, node: carol, count: 0 } }
+              - { atEnd: { node: carol, state: { clock: { count: 1 } } } }
         - text: A is not a reply to B.
           right: true
           reason: A reply always has a higher timestamp than its cause. But unrelated posts get an order too.
@@ -288,6 +573,17 @@ scenarios:
     rule: A logical clock orders each cause before its effects, whatever the clock skew.
     practice: order related events with a counter that travels in each message, such as this *Lamport clock*.
     cost: "It gives no time of day. To detect concurrent events, you need one counter per node: a *vector clock*."
+    try: Turn on the vector clock. Which posts are concurrent?
+    outcomes:
+      - when: { Vector clock: on }
+        verdict:
+          text: “pizza” has the higher counter for alice, and “sushi” for carol. So their vectors show that the two posts are concurrent.
+          result: “pizza” and “sushi” are concurrent
+          at: { kind: deliver, node: carol, nth: 3 }
+          highlight:
+            phrase: their vectors
+            events: [{ kind: deliver, node: carol, nth: 3 }, { kind: deliver, node: alice, nth: 2 }]
+        expect: [{ holds: cause-first }, { holds: order-means-cause }]
     keyPoints:
       - lamport, лампорт, лэмпорт
       - counter, счетчик
@@ -304,6 +600,24 @@ scenarios:
       choices:
         - text: More than 4 ms.
           reason: Both clocks can be wrong, in opposite directions.
+          run:
+            label: Both clocks are wrong by 4 ms
+            change:
+              clocks:
+                berlin: { offset: 4ms, uncertainty: 4ms }
+                tokyo: { offset: -4ms, uncertainty: 4ms }
+            verdict:
+              text: berlin’s clock is 4 ms ahead, and tokyo’s is 4 ms behind. So the timestamps are 5 ms apart, but still in the wrong order.
+              result: later write, lower timestamp
+              highlight:
+                phrase: berlin’s clock is 4 ms ahead, and tokyo’s is 4 ms behind
+                values:
+                  - { at: { kind: clock, node: berlin, nth: 1 }, text: "11" }
+                  - { at: { kind: clock, node: tokyo, nth: 1 }, text: "6" }
+            expect:
+              - { violated: external-consistency }
+              - { event: { kind: return, node: alice, result: 19000 } }
+              - { event: { kind: return, node: bob, result: 14000 } }
         - text: More than 8 ms.
           right: true
           reason: One clock can be 4 ms ahead and the other 4 ms behind. Beyond 8 ms, their intervals don’t overlap.
@@ -313,6 +627,17 @@ scenarios:
     practice: monitor clock uncertainty, and don’t trust the order of close timestamps.
     cost: A small uncertainty needs GPS receivers or atomic clocks nearby.
     try: Turn on commit wait, and compare the two timestamps.
+    outcomes:
+      - when: { Commit wait: on }
+        verdict:
+          text: berlin waits 8 ms, until its timestamp 18 ms is in the past. So bob’s later write gets a higher timestamp, 23 ms.
+          result: correct order
+          at: { kind: return, node: bob }
+          highlight:
+            phrase: berlin waits 8 ms
+            events: [{ kind: timer, node: berlin }]
+            values: [{ at: { kind: clock, node: berlin, nth: 3 }, text: "26" }]
+        expect: [{ holds: external-consistency }, { event: { kind: timer, name: commit wait, count: 2 } }]
 
   clock-interval-wait:
     name: Commit wait
@@ -331,6 +656,23 @@ scenarios:
         - text: For 200 ms.
           right: true
           reason: The wait is the width of the interval, whatever the actual error is.
+          run:
+            label: Exact clocks that report ±100 ms
+            change:
+              clocks:
+                berlin: { offset: 0ms, uncertainty: 100ms }
+                tokyo: { offset: 0ms, uncertainty: 100ms }
+            verdict:
+              text: Each interval is 200 ms wide, so each write waits for 200 ms, although both clocks are exact.
+              result: each write waits 200 ms
+              at: { kind: return, node: bob }
+              highlight:
+                phrase: each write waits for 200 ms
+                events: [{ kind: timer, node: berlin }, { kind: timer, node: tokyo }]
+            expect:
+              - { holds: external-consistency }
+              - { event: { kind: return, node: alice, result: 111000 } }
+              - { event: { kind: return, node: bob, result: 314001 } }
     rule: After commit wait, every later write gets a higher timestamp, if each clock stays within its uncertainty.
     practice: use it only with clocks that report a small uncertainty, as Google’s Spanner does.
     cost: Each write waits for twice the uncertainty.
@@ -351,12 +693,57 @@ scenarios:
         - text: The storage checks each write.
           right: true
           reason: Only the storage can check and write in one atomic step. node-1 can be paused after any check of its own.
+          run:
+            controls: { Fencing token: on }
+            expect: [{ holds: no-old-writer }, { atEnd: { node: storage, state: { value: b } } }]
         - text: “locks” confirms the lease again.
           reason: The lease can expire after the response, during another pause or while the write is in transit.
     rule: A process can be paused at any point, so a lease can expire between its check and its use.
     practice: number the leases, and let the storage reject old numbers (*fencing tokens*).
     cost: The storage must support that check.
     try: Find the shortest pause that loses “b”. The lease lasts 10 s.
+    outcomes:
+      - when: { node-1 is paused for: 1s..9s, Fencing token: off }
+        verdict:
+          text: The pause ends before the lease expires, so node-1 is still the leader this time. node-2 never writes “b”.
+          result: node-1 writes with a valid lease
+          at: { kind: deliver, node: storage, type: Write, nth: 1 }
+          highlight:
+            phrase: The pause ends before the lease expires
+            values: [{ at: { kind: pause }, text: paused }]
+        expect:
+          - { holds: no-old-writer }
+          - { atEnd: { node: storage, state: { value: a } } }
+          - { event: { kind: invoke, node: node-2, count: 0 } }
+      - when: { node-1 is paused for: 10s..20s, Fencing token: off }
+        like: lease-expires
+        append: false
+        expect: [{ violated: no-old-writer }, { atEnd: { node: storage, state: { value: a } } }]
+      - when: { node-1 is paused for: 1s..9s, Fencing token: on }
+        verdict:
+          text: The pause ends before the lease expires, so token 1 is still the highest, and the storage accepts “a”. node-2 never writes “b”.
+          result: token 1 is accepted
+          at: { kind: deliver, node: storage, type: Write, nth: 1 }
+          highlight:
+            phrase: The pause ends before the lease expires
+            values: [{ at: { kind: pause }, text: paused }]
+        expect:
+          - { holds: no-old-writer }
+          - { atEnd: { node: storage, state: { value: a } } }
+          - { event: { kind: invoke, node: node-2, count: 0 } }
+      - when: { node-1 is paused for: 10s..20s, Fencing token: on }
+        verdict:
+          text: The storage has seen token 2, so it rejects node-1’s late write with token 1, and keeps “b”.
+          result: the stale write is rejected
+          at: { kind: deliver, node: storage, ignored: fenced }
+          highlight:
+            phrase: The storage has seen token 2
+            events: [{ kind: deliver, node: storage, type: Write, nth: 1 }]
+            values: [{ at: { kind: deliver, node: storage, type: Write, nth: 1 } }]
+        expect:
+          - { holds: no-old-writer }
+          - { atEnd: { node: storage, state: { value: b } } }
+          - { event: { kind: return, node: node-1, status: fail } }
 
   lease-expires-fenced:
     name: Fencing token
@@ -371,6 +758,22 @@ scenarios:
           reason: The storage reads no clock, and doesn’t know when a lease expires.
         - text: When node-2 was granted token 2.
           reason: The lock service doesn’t notify the storage. Until token 2 reaches the storage, it accepts token 1.
+          run:
+            label: node-1 resumes before “b” is written
+            change: { faults: [{ pause: { node: node-1, at: 600ms, for: 9650ms } }] }
+            verdict:
+              text: node-2 already has token 2, but the storage has not seen that token yet. So it accepts “a” with token 1, and then “b”.
+              result: token 1 is still accepted
+              at: { kind: deliver, node: storage, type: Write, nth: 1 }
+              highlight:
+                phrase: the storage has not seen that token yet
+                events:
+                  - { kind: deliver, node: node-2, type: Granted }
+                  - { kind: deliver, node: storage, type: Write, nth: 1 }
+            expect:
+              - { holds: no-old-writer }
+              - { atEnd: { node: storage, state: { value: b } } }
+              - { event: { kind: return, status: ok, count: 2 } }
         - text: When token 2 reached the storage.
           right: true
           reason: The storage compares only the tokens that it has seen. Before that, it would still have accepted “a”.
@@ -393,6 +796,27 @@ scenarios:
         - text: Any two majorities share a server.
           right: true
           reason: That server votes only once per term, so only one candidate can get three votes.
+          run:
+            label: s1 is also a candidate in term 1
+            change:
+              also:
+                faults:
+                  - lose: { from: s4, to: s1, type: RequestVote, nth: 1 }
+                  - lose: { from: s4, to: s2, type: RequestVote, nth: 1 }
+                  - lose: { from: s4, to: s1, type: AppendEntries, nth: 1 }
+                  - lose: { from: s4, to: s2, type: AppendEntries, nth: 1 }
+              until: 255ms
+            verdict:
+              text: s1 also requests votes for term 1. But s3, s4 and s5 have already voted for s4, so s1 gets only two votes.
+              result: s1 has no majority
+              at: { kind: quorum, node: s1, nth: 2 }
+              highlight:
+                phrase: s3, s4 and s5 have already voted for s4
+                votes: [{ at: { kind: quorum, reached: true }, voters: [s3, s4, s5] }]
+            expect:
+              - { event: { kind: state, node: s1, role: candidate } }
+              - { event: { kind: state, role: leader, count: 1 } }
+              - { event: { kind: quorum, node: s1, count: 2 } }
         - text: The earliest candidate has priority.
           reason: Servers can’t tell which candidate started first. Two candidates can request votes concurrently.
         - text: The winner notifies all servers.
@@ -402,6 +826,42 @@ scenarios:
     rule: Any two majorities share a node. If each node votes once, there can’t be two conflicting decisions.
     practice: run three nodes to tolerate one failure, or five to tolerate two. Each node must store its vote on disk before it responds.
     cost: Each decision takes a round trip, and a minority can decide nothing.
+    try: Can s4 still win if two servers are down? And three?
+    buttons:
+      - label: Crash two
+        change:
+          also:
+            faults:
+              - crash: { node: s1, at: 100ms }
+              - crash: { node: s2, at: 100ms }
+        verdict:
+          text: s1 and s2 are down, but three of five votes are still a majority, so s4 becomes the leader.
+          result: three votes elect s4
+          at: { kind: quorum, reached: true }
+          highlight:
+            phrase: three of five votes are still a majority
+            votes: [{ at: { kind: quorum, reached: true }, voters: [s3, s4, s5] }]
+        expect: [{ atEnd: { node: s4, role: leader } }, { event: { kind: vote, count: 3 } }]
+      - label: Crash three
+        change:
+          also:
+            faults:
+              - crash: { node: s1, at: 100ms }
+              - crash: { node: s2, at: 100ms }
+              - crash: { node: s3, at: 100ms }
+          until: 450ms
+        verdict:
+          text: Three servers are down, so s4 gets only two of five votes. That is not a majority, so each election ends without a leader.
+          result: no majority, no leader
+          at: { kind: quorum, nth: 4 }
+          highlight:
+            phrase: only two of five votes
+            votes:
+              - { at: { kind: quorum, nth: 2 }, voters: [s4, s5] }
+              - { at: { kind: quorum, nth: 4 }, voters: [s4, s5] }
+        expect:
+          - { event: { kind: state, role: leader, count: 0 } }
+          - { event: { kind: state, role: candidate } }
     keyPoints:
       - elect, выбор лидер, выбор ведущ, выборы
       - vote, voting, голос
@@ -448,12 +908,51 @@ scenarios:
           reason: Each general would have only one message, so neither would attack.
         - text: Message 4.
           reason: Ada would have one message and Ben two, so neither would attack.
+          run:
+            controls: { Messages that Ada needs: 2, Lost message: 4 }
+            expect: [{ event: { kind: decide, name: stay, count: 2 } }]
         - text: Message 5.
           right: true
           reason: Ada would attack without Ben. A new plan only moves the risk to the last message that it needs.
+          run:
+            controls: { Messages that Ada needs: 2, Lost message: 5 }
+            expect: [{ violated: never-alone }, { event: { kind: decide, node: Ada, name: attack } }]
     rule: If messages can be lost, no protocol guarantees that two nodes act together.
     practice: let one node decide, and retry an idempotent request until the other node confirms it. Wait longer after each attempt (*backoff*).
     cost: The two nodes disagree until a retry arrives, which can take any time.
+    try: Can you find a plan for Ada that is safe for every lost message?
+    outcomes:
+      - when:
+          - { Messages that Ada needs: 1, Lost message: 1..2 }
+          - { Messages that Ada needs: 2, Lost message: 1..4 }
+          - { Messages that Ada needs: 3, Lost message: 1..5 }
+        verdict:
+          text: The loss stops the exchange before either general has enough messages, so neither attacks this time.
+          result: neither general attacks
+          at: { kind: decide, node: Ben }
+          highlight:
+            phrase: The loss
+            events: [{ kind: lose }]
+        expect: [{ holds: never-alone }, { event: { kind: decide, name: stay, count: 2 } }]
+      - when:
+          - { Messages that Ada needs: 1, Lost message: 3..5 }
+          - { Messages that Ada needs: 2, Lost message: 5 }
+        verdict:
+          text: The loss stops the exchange when Ada has enough messages and Ben doesn’t, so Ada attacks alone.
+          result: Ada attacks alone
+          highlight:
+            phrase: The loss
+            events: [{ kind: lose }]
+        expect: [{ violated: never-alone }, { event: { kind: decide, node: Ada, name: attack } }]
+      - when: { Messages that Ada needs: 1..2, Lost message: 6 }
+        verdict:
+          text: Ada no longer needs message 6, so both attack this time. But if message 5 is lost, she attacks alone.
+          result: both generals attack
+          at: { kind: decide, node: Ben }
+          highlight:
+            phrase: message 6
+            events: [{ kind: lose }]
+        expect: [{ holds: never-alone }, { event: { kind: decide, name: attack, count: 2 } }]
 
   generals-three-lieutenant-lies:
     name: Byzantine generals
@@ -468,11 +967,35 @@ scenarios:
         - text: Four.
           right: true
           reason: Each loyal lieutenant then has three values, and two of them are true. In general, f traitors require 3f + 1 nodes.
+          run:
+            label: Add a loyal lieutenant
+            change: { nodes: { commander: [general], lieutenant: [lieutenant-1, lieutenant-2, lieutenant-3] } }
+            verdict:
+              text: lieutenant-3 confirms the order, so two of three values are “attack”. lieutenant-1 follows this majority, and obeys the general.
+              result: obeys the loyal general
+              at: { kind: decide, node: lieutenant-1 }
+              highlight:
+                phrase: two of three values are “attack”
+                events:
+                  - { kind: deliver, node: lieutenant-1, from: general }
+                  - { kind: deliver, node: lieutenant-1, from: lieutenant-3 }
+            expect: [{ holds: ic1 }, { holds: ic2 }, { event: { kind: decide, node: lieutenant-1, name: attack } }]
         - text: Five.
           reason: Five work, but four already give each lieutenant three values to compare.
     rule: A *Byzantine fault-tolerant* system stays correct while some nodes lie. Over two thirds must be honest, unless messages are signed and their delay is bounded.
     practice: assume that your own nodes don’t lie, but authenticate them, use checksums and validate input.
     cost: A compromised node can still corrupt your data.
+    try: Can the traitor still change a signed order?
+    outcomes:
+      - when: { Signed messages: on }
+        verdict:
+          text: The traitor can’t forge the general’s signature on “retreat”. So lieutenant-1 has only the signed “attack”, and obeys it.
+          result: obeys the loyal general
+          at: { kind: decide, node: lieutenant-1 }
+          highlight:
+            phrase: the signed “attack”
+            events: [{ kind: deliver, node: lieutenant-1, nth: 1 }]
+        expect: [{ holds: ic2 }, { event: { kind: decide, node: lieutenant-1, name: attack } }]
     keyPoints:
       - byzantine generals, византийск генерал
       - traitor, lie, lying, untrust, предател, лгать, врать, недовер, treacher
@@ -491,6 +1014,22 @@ scenarios:
           reason: It returns without the value, but still counts for a quorum. This design is correct only for crash-stop faults.
         - text: If replica-2 never restarts.
           reason: bob’s quorum must then include replica-1, which has the value.
+          run:
+            label: replica-2 never restarts
+            change:
+              faults:
+                - lose: { type: Store, from: alice, to: replica-3, nth: 1 }
+                - crash: { node: replica-2, at: 80ms }
+                - lose: { type: Query, from: bob, to: replica-1, nth: 1 }
+            verdict:
+              text: replica-2 stays down, so bob’s quorum needs replica-1. He retries his lost query, and reads 7.
+              result: bob reads 7
+              at: { kind: return, node: bob }
+              highlight:
+                phrase: bob’s quorum needs replica-1
+                events: [{ kind: deliver, node: bob, from: replica-1 }]
+                votes: [{ at: { kind: quorum, node: bob, reached: true }, voters: [replica-1] }]
+            expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, result: 7 } }]
         - text: In neither of these cases.
           reason: Two quorums always share a replica. That helps only if the replica still has the value.
       lastShown: { kind: crash }
@@ -499,6 +1038,16 @@ scenarios:
     practice: write to stable storage, with `fsync`, before you acknowledge a write or a vote.
     cost: Each write then waits for the disk.
     try: Turn on stable storage, and watch replica-2 after its restart.
+    outcomes:
+      - when: { Stable storage: on }
+        verdict:
+          text: replica-2 recovers the value 7 from its disk after the restart, so bob’s majority read finds it.
+          result: bob reads 7
+          at: { kind: return, node: bob }
+          highlight:
+            phrase: replica-2 recovers the value 7 from its disk
+            events: [{ kind: restart }, { kind: deliver, node: bob, from: replica-2 }]
+        expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, result: 7 } }]
 
   register-majority-crashes:
     name: Safety and liveness
@@ -519,6 +1068,25 @@ scenarios:
     rule: Safety must hold under any delay. Liveness may have conditions, such as a reachable majority.
     practice: use a timeout to retry an idempotent request, never as proof of a crash. Wait longer after each attempt (*backoff*).
     cost: Requests then wait until a majority is reachable.
+    try: Does bob’s read return if one replica restarts?
+    buttons:
+      - label: Restart replica-2
+        change:
+          faults:
+            - crash: { node: replica-2, at: 80ms, restart: 180ms }
+            - crash: { node: replica-3, at: 80ms }
+        verdict:
+          text: replica-2 restarts, so bob’s retry reaches a majority. His read returns late, but with the correct value 1.
+          result: bob’s read returns 1
+          at: { kind: return, node: bob }
+          highlight:
+            phrase: replica-2 restarts
+            events: [{ kind: restart }]
+            votes: [{ at: { kind: quorum, node: bob, reached: true }, voters: [replica-1, replica-2] }]
+        expect:
+          - { holds: atomic }
+          - { holds: operations-finish }
+          - { event: { kind: return, node: bob, result: 1 } }
     keyPoints:
       - liveness, живучест
       - safety, безопасност

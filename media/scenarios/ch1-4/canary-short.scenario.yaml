@@ -32,6 +32,8 @@ verdict:
   highlight:
     phrase: evaluated after only three requests
     events: [{ kind: deliver, type: Report }]
+controls:
+  - { label: Requests in the sample, set: params.window, from: 1, to: 15 }
 notes:
   - at: { kind: deliver, type: Install }
     see: ch1-4/old-and-new-code#canary-releases

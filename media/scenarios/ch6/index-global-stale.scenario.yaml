@@ -20,6 +20,8 @@ verdict:
     events:
       - { kind: deliver, type: Query }
       - { kind: deliver, type: Index }
+controls:
+  - { label: alice queries at, set: workload.1.at, from: 15ms, to: 50ms, step: 5ms }
 notes:
   - at: { kind: send, type: Index }
     see: ch6/secondary-indexes#global-indexes

@@ -33,6 +33,8 @@ verdict:
       - { at: { kind: send, node: carol, nth: 1 }, text: sushi }
 labels:
   - { sends: Post, where: { stamp.time: null }, say: "timestamp {stamp.count}" }
+controls:
+  - { label: Vector clock, set: params.clock, from: lamport, to: vector }
 notes:
   - at: { kind: state, node: carol, nth: 2 }
     see: ch8/logical-clocks#lamport-clocks

@@ -23,6 +23,8 @@ verdict:
   highlight:
     phrase: which of two orders is false
     events: [{ kind: deliver, node: lieutenant-1, nth: 1 }, { kind: deliver, node: lieutenant-1, nth: 2 }]
+controls:
+  - { label: Signed messages, set: params.algorithm, from: oral, to: signed }
 notes:
   - at: { kind: deliver, node: lieutenant-2, nth: 1 }
     see: ch8/byzantine-faults#the-byzantine-generals-problem

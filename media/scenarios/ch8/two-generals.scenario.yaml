@@ -21,6 +21,9 @@ verdict:
   highlight:
     phrase: The last acknowledgement is lost
     events: [{ kind: lose }]
+controls:
+  - { label: Messages that Ada needs, set: params.firstNeeds, from: 1, to: 3 }
+  - { label: Lost message, set: faults.0.lose.nth, from: 1, to: 6 }
 notes:
   - at: { kind: deliver, nth: 1 }
     see: ch8/two-generals#common-knowledge
