@@ -24,6 +24,10 @@ export interface WrittenOutcome {
   readonly highlight?: HighlightRules | undefined;
   /** Whether the generated results follow the sentence. */
   readonly appends: boolean;
+  /** Turns green into gray, for a run that has a remedy but does not demonstrate it. */
+  readonly isNeutral?: true | undefined;
+  /** Set for the outcome of a stored change, which describes exactly one run. */
+  readonly change?: { readonly setsUntil: boolean } | undefined;
   /** The `until` of each lesson and experiment that leads to this outcome. */
   readonly untilsUs: readonly number[];
 }

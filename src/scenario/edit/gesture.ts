@@ -122,6 +122,8 @@ export interface StoredGesture {
   readonly do: 'apply';
   readonly label: string;
   readonly changes: readonly Change[];
+  /** Set if the author has chosen the length of the run. */
+  readonly setsUntil?: boolean;
 }
 
 /** An undefined value removes the setting from the file, so that the default applies. */

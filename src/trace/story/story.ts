@@ -138,13 +138,16 @@ function createProtocolStoryReader(trace: Trace, noted: readonly number[]): Stor
   }
 }
 
-/** Returns the events of the lesson's frames and the event of its sentence. */
+/** Returns the events of the lesson's frames and of its sentence. */
 function lessonEvents(trace: Trace): number[] {
   const panels = panelsOf(trace);
   // A main picture follows the steps of the story, and adds none.
   const frames = panels?.is === 'frames' && panels.isMain !== true ? panels.frames : [];
   const framed = frames.map(({ event }) => event).filter((event) => !isInitialState(trace, event));
-  return [...framed, sentenceOf(trace)?.event ?? -1].filter((event) => event >= 0 && event < trace.length);
+  const sentence = sentenceOf(trace);
+  const { events = [], votes = [] } = (sentence?.showsHighlight && sentence.highlight) ?? {};
+  const causes = [...events, ...votes.map(({ event }) => event)];
+  return [...framed, ...causes, sentence?.event ?? -1].filter((event) => event >= 0 && event < trace.length);
 }
 
 /** Returns a function that shows an event if its kind or the model's hints select it. Call for every event, in order. */

@@ -12,6 +12,7 @@ import { failedOperations } from './judge';
 import type { Judgement } from './judge';
 import { nodesText } from './node-wording';
 import type { ObservedOutcome } from './observed-outcome';
+import type { WrittenWords } from './written';
 
 /** The parts of an outcome that each become a sentence. An absent one is skipped. */
 export type Clauses = readonly (string | undefined)[];
@@ -105,27 +106,36 @@ const LUCK = 'Another run may still fail';
 
 /**
  * The end of a verdict: what happens in place of the original failure, and the warnings. A failure needs neither.
- * `written` is the sentence that precedes them, if an author wrote it. It states luck with the words “this time”.
+ * `written` is the sentence that precedes them, if an author wrote it.
  */
 export function warningsOf(
   outcome: ObservedOutcome,
   judgement: Judgement,
   baseline: Baseline,
-  written: string | undefined,
+  written: WrittenWords | undefined,
 ): Clauses {
   const { safety, isTradeOff, failures } = outcome;
   if (judgement.grade === 'violation') return [];
   const hasOtherWords = written !== undefined || judgement.hasHarm || differenceText(outcome) !== undefined;
   const luck = luckText(outcome, judgement, baseline);
-  const repeatsLuck = luck === LUCK && /\bthis time\b/i.test(written ?? '');
   return [
     hasOtherWords ? undefined : outcome.instead,
     safety.kind === 'undecided' && failures.length === 0 ? 'The consistency check has no result' : undefined,
     outcome.otherRecovery,
     safety.kind === 'gone' ? safety.recurrence && movedCrashText(outcome) : undefined,
-    ...(isTradeOff ? [] : [unprovenText(outcome), repeatsLuck ? undefined : luck]),
+    ...(isTradeOff ? [] : [unprovenText(outcome), written && coversLuck(written, luck, outcome) ? undefined : luck]),
     scriptedText(outcome),
   ];
+}
+
+/** An author states luck with the words “this time”. A specific warning, such as a condition of the failure, stays. */
+function coversLuck(
+  { sentence, isComplete }: WrittenWords,
+  luck: string | undefined,
+  outcome: ObservedOutcome,
+): boolean {
+  if (isComplete === true) return luck === LUCK || luck === safeguardText(outcome);
+  return luck === LUCK && /\bthis time\b/i.test(sentence.text);
 }
 
 function luckText(
@@ -143,8 +153,7 @@ function luckText(
     // If errors are a part of the failure, more errors do not hide it.
     const oldErrors = failedOperations(milestones).filter(({ status }) => status === 'fail').length;
     if (oldErrors > 0 && outcome.failures.some(({ count }) => count > oldErrors)) return undefined;
-    if (writtenKind === 'failure') return 'This only hides the lesson’s failure';
-    if (writtenKind === undefined) return 'This only hides the original failure';
+    if (writtenKind === 'failure' || writtenKind === undefined) return 'This only hides the original failure';
   }
   const isGone = safety.kind === 'avoided' || safety.kind === 'gone';
   // A run that a fault has harmed is not lucky.

@@ -14,6 +14,11 @@ export function gestureUs(gesture: Gesture): number {
   return ('atUs' in gesture && gesture.atUs) || 0;
 }
 
+/** A run whose length the gesture sets is not extended. */
+export function setsUntil(gesture: Gesture): boolean {
+  return gesture.do === 'set-until' || (gesture.do === 'apply' && gesture.setsUntil === true);
+}
+
 /**
  * Returns the time of the last response, violation or change of role that only the changed run has after its end.
  * Returns 0 if a run could not be continued.

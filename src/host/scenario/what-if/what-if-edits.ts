@@ -10,7 +10,7 @@ import { applyPatch, patchBetween } from '../../../scenario/edit/patch';
 import { selfContained } from '../../../scenario/edit/what-if';
 import type { Files } from '../../../scenario/parse/extend';
 import type { Trace } from '../../../trace/trace';
-import { consequenceUs, extendedTo, gestureUs } from '../../../why/outcome/consequence';
+import { consequenceUs, extendedTo, gestureUs, setsUntil } from '../../../why/outcome/consequence';
 import { NEVER } from '../../slices';
 import type { LiveRun } from '../../view/feed';
 import { describeChange } from './describe-change';
@@ -57,7 +57,7 @@ export async function withConsequence(
   gesture: Gesture,
   original: LiveRun | undefined,
 ): Promise<NextStep> {
-  if (!next.step.changesRun || gesture.do === 'set-until') return next;
+  if (!next.step.changesRun || setsUntil(gesture)) return next;
   const before = original && (await observe(original, NEVER))?.longer;
   const changed = extendedTo(next.draft, gestureUs(gesture));
   const draft = extendedTo(changed, consequenceUs(before && (await continueRun(changed.scenario, NEVER)), before));

@@ -105,11 +105,12 @@ function actionOf(compilation: Compilation, lesson: Draft, entry: ExperimentEntr
   compilation.changed.push(world);
   if (entry.verdict !== undefined || entry.like !== undefined)
     assign(compilation, remedyKey(world), addOutcome(compilation, lesson, entry, change), label!);
-  return { label: label!, gesture: { do: 'apply', label: label!, changes: changesBetween(lesson, variant) } };
+  const changes = changesBetween(lesson, variant);
+  return { label: label!, gesture: { do: 'apply', label: label!, changes, setsUntil: 'until' in change } };
 }
 
 /** Returns the index of the outcome. The scenario parser checks its names against the model. */
-function addOutcome(compilation: Compilation, lesson: Draft, entry: WordsEntry, change: object = {}): number {
+function addOutcome(compilation: Compilation, lesson: Draft, entry: WordsEntry, change?: object): number {
   const { like, append = like !== undefined } = entry;
   const own = variantOf(lesson, { ...change, verdict: entry.verdict, expect: entry.expect }).scenario;
   const { verdict, expect } = like === undefined ? own : compilation.catalogue.open(like).scenario;
@@ -118,8 +119,19 @@ function addOutcome(compilation: Compilation, lesson: Draft, entry: WordsEntry, 
   if (like === undefined && highlight === undefined) throw new ChapterError('the highlight is invalid');
   if (like === undefined && !text.includes(highlight?.phrase ?? ''))
     throw new ChapterError('"text" does not contain the phrase of the highlight');
+  const isNeutral = own.verdict?.isNeutral;
+  if (isNeutral && change === undefined) throw new ChapterError('only the verdict of a "change" can be neutral');
   const at = verdict.at ?? (like === undefined ? undefined : expectedViolation(expect));
-  const outcome = { text, result, at, highlight: highlight && rulesOf(highlight), appends: append, untilsUs: [] };
+  const outcome = {
+    text,
+    result,
+    at,
+    highlight: highlight && rulesOf(highlight),
+    appends: append,
+    isNeutral,
+    change: change && { setsUntil: 'until' in change },
+    untilsUs: [],
+  };
   compilation.expectations.set(outcome, own.expect);
   return compilation.outcomes.push(outcome) - 1;
 }

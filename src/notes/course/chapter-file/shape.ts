@@ -32,6 +32,10 @@ const wordsFields = {
       result: required(prose, 'The label at the ring.'),
       at: optional(plainObject, 'The ringed event. Default: the violation that explains the colour.'),
       highlight: required(plainObject, 'The cause.'),
+      neutral: optional(
+        boolean,
+        'Turns a green bar gray. Only for a "change", because a position has its track’s colour.',
+      ),
     }),
     'The words of the run. Its colour and its warnings are generated.',
   ),
