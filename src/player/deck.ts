@@ -84,7 +84,17 @@ export interface Page {
   readonly run?: Run;
   readonly remedy?: Remedy | undefined;
   readonly timeline?: TimelineSteps;
+  /** The experiments of a lesson: for its task, and by the index of a choice. Absent in a player without what-ifs. */
+  readonly experiments?: PageExperiments | undefined;
 }
+
+export interface PageExperiments {
+  readonly buttons: readonly PageExperiment[];
+  readonly choices: readonly (PageExperiment | null)[];
+}
+
+/** A change of the page's run, or the run of another scenario. */
+export type PageExperiment = { readonly label: string } & ({ readonly gesture: Gesture } | { readonly run: Run });
 
 export interface FormerPage {
   readonly page: Page;
@@ -191,7 +201,7 @@ export interface WhatIfBase {
   readonly verdict?: ResultBar;
   readonly remarks?: readonly string[];
   readonly controls?: readonly Control[] | undefined;
-  /** The main picture for the controls, without captions. Absent if it needs other runs, which have no budget. */
+  /** The main picture for controls and experiments, without captions. Absent if it needs other runs. */
   readonly panels?: PanelsSpec | undefined;
   /** The links of the scenario's notes, and the other sections that can be the subject of a what-if. */
   readonly links?: readonly { readonly at: EventRule | undefined; readonly see: string }[];

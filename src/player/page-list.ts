@@ -10,6 +10,7 @@ import { OmittedFileError, PageError } from './run/embed-run';
 import type { Environment, LoadedRun } from './environment';
 import { paragraphHtml } from './html/html';
 import { remedyOf } from './run/remedy';
+import { pageExperiments } from './run/experiments';
 import { predictionQuestions, runPage } from './run/run-page';
 import type { RunPageOptions } from './run/run-page';
 import { executionsToShow, firstExecution, pageExecutionOf } from './run/executions';
@@ -110,6 +111,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
         title: diagramOriginOf(trace)?.diagram.title || built.title,
         execution: pageExecutionOf(trace),
         remedy: remedies && (await remedyOf(draft!, remedies, bundled, environment)),
+        experiments: bundled && (await pageExperiments(bundled.id, built, environment)),
       };
       if (heading === undefined) add({ ...page, puzzle: puzzleArticle(bundled?.id) });
       else {

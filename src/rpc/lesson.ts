@@ -1,4 +1,5 @@
 /** A lesson as a view receives it. Its texts can have the markup of `inlineSpans`. */
+import type { QuestionText } from './prediction';
 
 export interface LessonEnding {
   readonly rule: string;
@@ -6,7 +7,7 @@ export interface LessonEnding {
   readonly practice: string;
   /** Follows `practice` in the same paragraph. */
   readonly cost: string;
-  /** One sentence on what to try with the controls. */
+  /** One sentence on what to try with the controls or the buttons. */
   readonly try?: string | undefined;
 }
 
@@ -16,7 +17,21 @@ export interface LessonText {
   readonly ending: LessonEnding;
 }
 
+export interface TaskButton {
+  readonly label: string;
+  /** Names the gesture that makes the same change in the editor. */
+  readonly hint?: string | undefined;
+}
+
+/** Selects an experiment of a lesson. Its indices are zero-based. `answer` is the reader's own choice. */
+export type ExperimentRef =
+  | { readonly of: 'task'; readonly index: number }
+  | { readonly of: 'choice'; readonly index: number; readonly answer: number };
+
 export interface ShownLesson extends LessonText {
+  readonly buttons?: readonly TaskButton[];
+  /** The indices of the choices that have a run, and their question. */
+  readonly choiceRuns?: { readonly indices: readonly number[]; readonly question: QuestionText } | undefined;
   /** The number of the figure in the book's first edition that the run reproduces, such as `7-8`. */
   readonly figure?: string | undefined;
 }

@@ -49,7 +49,7 @@ import type { SettingResult, SettingsPage } from './settings';
 import type { ConsistencyResult, OperationsPage } from './operations';
 import type { Term } from '../trace/labels/terms';
 import type { EventDetail, PlainObject, TraceHeader } from '../trace/trace';
-import type { ShownLesson } from './lesson';
+import type { ExperimentRef, ShownLesson } from './lesson';
 import type { PosedPrediction } from './prediction';
 import type { HostCommand } from './host-commands';
 import type { Experiment, Remedies, WhyAnswer, WhyOverview, WhyRequest } from './why';
@@ -146,6 +146,8 @@ export interface DocumentInfo {
   readonly isFailingRun?: true;
   /** Set if a what-if has changed the run. */
   readonly isWhatIf?: true;
+  /** Set if the what-if is exactly one experiment of the lesson. */
+  readonly experiment?: ExperimentRef;
   readonly hasControls?: true;
   /** Set for the run that a dragged control previews: the words of the what-if that its release makes. */
   readonly preview?: string;
@@ -807,6 +809,8 @@ export type ViewMessage =
       readonly note?: NamedNote;
     }
   | { readonly type: 'whatIf'; readonly what: WhatIfAction }
+  /** Shows an experiment of the lesson, or else its original run. */
+  | { readonly type: 'showExperiment'; readonly experiment?: ExperimentRef }
   /** Apply an experiment of *Why* as a what-if. With `isCompared`, open its run beside this one instead. */
   | { readonly type: 'experiment'; readonly run: number; readonly experiment: Experiment; readonly isCompared?: true }
   /** Run a command of the host, from a menu or a banner of the view. */

@@ -31,6 +31,8 @@ export interface QuestionText {
 
 /** One paragraph of the feedback on an answer. `lead` is its start, in bold. */
 export interface Feedback {
+  /** The index of the choice that it explains. */
+  readonly choice: number;
   readonly lead: string;
   readonly text: string;
 }
@@ -39,10 +41,11 @@ export interface Feedback {
 export function feedbackOn({ choices }: Pick<QuestionText, 'choices'>, chosen: number): Feedback[] {
   const choice = choices[chosen];
   if (choice === undefined) return [];
-  if (choice.right === true) return [{ lead: 'Right.', text: choice.reason }];
-  const reason = choices.find((each) => each.right)?.reason ?? '';
-  const refutation = { lead: 'Not quite.', text: choice.reason };
-  return reason === '' ? [refutation] : [refutation, { lead: 'Right answer:', text: reason }];
+  if (choice.right === true) return [{ choice: chosen, lead: 'Right.', text: choice.reason }];
+  const right = choices.findIndex((each) => each.right);
+  const reason = choices[right]?.reason ?? '';
+  const refutation = { choice: chosen, lead: 'Not quite.', text: choice.reason };
+  return reason === '' ? [refutation] : [refutation, { choice: right, lead: 'Right answer:', text: reason }];
 }
 
 export function spokenQuestion({ setup, ask, choices }: QuestionText): string {

@@ -13,7 +13,8 @@ export function announcementTemplate(player: Player): TemplateResult {
   return html`<p class="p-announcement" role="status" aria-label="Announcement">${announcementOf(player)}</p>`;
 }
 
-function announcementOf({ stop, page }: Player): string {
+function announcementOf({ stop, page, shownChoice }: Player): string {
+  if (shownChoice !== undefined) return '';
   // The rule is in the live region of the column.
   if (stop?.texts.some(({ kind }) => kind === 'ending')) return spokenPractice(page!.lesson!.ending);
   if (stop?.asked === undefined) return '';

@@ -6,10 +6,10 @@ import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import type { Page } from '../../src/player/deck';
 import type { OpenRun } from '../../src/player/run/open-run';
 import type { ColumnParts } from '../ui/column';
-import { practiceTemplate } from '../ui/lesson-ending';
-import { withInlineMarkup } from '../ui/inline-markup';
+import { practiceTemplate, taskTemplate } from '../ui/lesson-ending';
 import { controlTemplate, legendTemplate } from '../ui/value-control';
 import { chapterNoteLink } from './chapter-note';
+import { buttonsTemplate, endingLinks } from './experiments';
 import { messageChanges, offersTemplate, overviewOffer } from './offers';
 import type { Change, Player } from './player';
 import { noteTemplate, omissionsTemplate, passageTemplate } from './step-text';
@@ -17,10 +17,11 @@ import { noteTemplate, omissionsTemplate, passageTemplate } from './step-text';
 type View = TemplateResult | typeof nothing;
 
 export function endingParts(player: Player, page: Page, open: OpenRun): ColumnParts {
+  if (player.shownChoice !== undefined) return { note: html`<div class="p-offers">${chapterNoteLink(player)}</div>` };
   const omissions = [open.lanesRemark, ...(player.whatIf ? [] : page.omissions)];
   return {
     note: html`${practiceTemplate(page.lesson!.ending)}<div class="p-offers">${chapterNoteLink(player)}</div>`,
-    experiments: html`${keyed(page.id, controlsTemplate(player, page))}<div class="p-offers">${remedyOffers(player, open)}</div>`,
+    experiments: html`${keyed(page.id, controlsTemplate(player, page))}<div class="p-offers">${remedyOffers(player, open)}${endingLinks(player, page)}</div>`,
     rest: html`<div class="p-words">${passageTemplate(player, page)}${allCards(open)}${omissionsTemplate(omissions)}</div>
       ${foldsTemplate(player, page, open)}`,
   };
@@ -47,12 +48,12 @@ function settingsOf({ run }: OpenRun): Record<'shown' | 'folded', readonly Chang
 }
 
 /** The legend follows the controls, because its length depends on their positions. */
-export function controlsTemplate({ controls }: Player, { lesson }: Page): View {
-  if (controls === undefined) return nothing;
-  const views = controls.views();
-  const prompt = lesson?.ending.try;
+export function controlsTemplate(player: Player, page: Page): View {
+  const views = player.controls?.views() ?? [];
+  const buttons = buttonsTemplate(player, page);
+  if (views.length === 0 && buttons === nothing) return nothing;
   return html`<section class="p-controls" aria-label="Change a value">
-    ${prompt === undefined ? nothing : html`<p class="try">${withInlineMarkup(prompt)}</p>`}
+    ${page.lesson && taskTemplate(page.lesson.ending)}${buttons}
     ${views.map(controlTemplate)}${legendTemplate(views.map(({ track }) => track))}
   </section>`;
 }

@@ -2,6 +2,7 @@
 import { render } from 'lit';
 import type { Deck } from '../../src/player/deck';
 import { NO_CHOICE } from '../../src/trace/stops';
+import { BACK_TO_QUESTION } from '../ui/question';
 import { followFragment, updateFragment } from './address';
 import { exitOf } from './chapter-pages';
 import { loadDeck } from './embedded';
@@ -75,6 +76,7 @@ function start(deck: Deck): void {
 
 function nextNameOf(player: Player): string | undefined {
   if (player.ownPage === 'summary') return exitOf(player).name;
+  if (player.shownChoice !== undefined && player.isAtEnding) return BACK_TO_QUESTION;
   return player.stop?.asked?.choice === NO_CHOICE ? 'Skip' : undefined;
 }
 

@@ -8,7 +8,6 @@ import { simulate, simulateTrack } from './embedded';
 
 export interface ControlResult {
   readonly text: string;
-  readonly gesture: WhatIfRequest['gesture'];
   /** Undefined if each control is at its own position. */
   readonly response: WhatIfResponse | undefined;
 }
@@ -28,8 +27,8 @@ export interface PageControls {
   readonly isDragging: boolean;
   /** Also starts to load the missing tracks. */
   views(): ControlView[];
-  /** Returns to the scenario's own values, and drops any pending result. */
-  reset(): void;
+  /** Returns to the scenario's own values, or moves to `to`, and drops any pending result. */
+  reset(to?: readonly number[]): void;
 }
 
 export function createPageControls({
@@ -64,9 +63,9 @@ export function createPageControls({
         onDrag: (position) => move(index, position, true),
         onSet: (position) => move(index, position, false),
       })),
-    reset() {
+    reset(to = own) {
       clearTimeout(restTimer);
-      [positions, isDragging, queued] = [own, false, undefined];
+      [positions, isDragging, queued] = [to, false, undefined];
     },
   };
 
@@ -94,7 +93,7 @@ export function createPageControls({
       queued = undefined;
       const response = text === '' ? undefined : await simulate({ scenario, writtenKind, panels, gesture, isPreview });
       // A preview names its own position, so it may lag behind the pointer.
-      if (positions === gesture.positions || (isPreview && isDragging)) onResult({ text, gesture, response });
+      if (positions === gesture.positions || (isPreview && isDragging)) onResult({ text, response });
     }
     isRunning = false;
   }

@@ -7,6 +7,7 @@ import { fitRun } from '../../src/player/run/fit-run';
 import type { ScaledRun } from '../../src/player/run/fit-run';
 import type { OpenRun } from '../../src/player/run/open-run';
 import { describeStep, scriptNote, scriptOf } from '../../src/player/run/script';
+import type { ExperimentRef } from '../../src/rpc/lesson';
 import {
   END_KEY,
   NO_CHOICE,
@@ -48,7 +49,11 @@ export interface Change {
 
 interface WhatIf {
   readonly run: Run;
-  readonly changes: readonly Change[];
+  readonly changes: readonly Omit<Change, 'gesture'>[];
+  /** Set if only the controls or a button of the task have made it. */
+  readonly isControlled?: boolean;
+  /** The experiment of the lesson with which it began. */
+  readonly experiment?: ExperimentRef | undefined;
   /** The step of the original run at which the what-if began, or `Infinity` for the stop of its result. */
   readonly from: number;
 }
@@ -86,6 +91,8 @@ export class Player {
   #opened = new WeakMap<Run, ScaledRun>();
   /** The controls of the visited pages, by the id of the page. */
   readonly #controls = new Map<string, PageControls>();
+  /** The ids of the pages whose own result the reader has seen. */
+  readonly #seenResults = new Set<string>();
   readonly #continuesBurst = createBurstDetector();
 
   constructor(deck: Deck, onChange: () => void) {
@@ -205,9 +212,19 @@ export class Player {
     return controls;
   }
 
-  /** Whether there is a what-if, and only the controls have made it. */
+  /** Whether there is a what-if, and only the controls or a button of the task have made it. */
   get isControlled(): boolean {
-    return this.whatIf?.changes.every(({ gesture }) => gesture.do === 'set-controls') === true;
+    return this.whatIf?.isControlled === true;
+  }
+
+  /** The index of the choice whose run is shown without a further change. */
+  get shownChoice(): number | undefined {
+    const { experiment, changes } = this.whatIf ?? {};
+    return experiment?.of === 'choice' && changes?.length === 1 ? experiment.index : undefined;
+  }
+
+  get hasSeenResult(): boolean {
+    return this.page !== undefined && this.#seenResults.has(this.page.id);
   }
 
   /** The contents, or the only page. */
@@ -281,6 +298,7 @@ export class Player {
     this.dialog = this.attempt = this.comparedSide = undefined;
     for (const question of open?.run.questions ?? [])
       if (open!.stepOfQuestion(question) < this.step || key === END_KEY) this.#skip(question);
+    this.#recordResult();
     this.#onChange();
   }
 
@@ -346,6 +364,10 @@ export class Player {
 
   askAgain(pageIndex: number, question: Question): void {
     this.answers.delete(question);
+    this.#showQuestion(pageIndex, question);
+  }
+
+  #showQuestion(pageIndex: number, question: Question): void {
     const run = this.deck.pages[pageIndex]!.run!;
     this.showPage(pageIndex, this.#layOut(run).stepOfQuestion(question), questionKey(run.questions.indexOf(question)));
   }
@@ -364,28 +386,42 @@ export class Player {
   /** Runs a change of the current run. Its result is dropped if the reader moves on meanwhile. */
   async apply(change: Change): Promise<void> {
     const before = this.open!;
-    const attempt = (this.attempt = {});
-    this.#onChange();
-    const response = await simulate({
+    const run = await this.#simulate({
       scenario: before.run.whatIf!.scenario,
       original: this.page!.run!.whatIf!.scenario,
       writtenKind: this.page!.run!.whatIf!.writtenKind,
       gesture: change.gesture,
     });
-    if (this.attempt !== attempt) return;
-    if ('refusal' in response) {
-      this.attempt = response;
-      return this.#onChange();
-    }
-    const { changes = [] } = this.whatIf ?? {};
-    this.whatIf = { run: response.run, changes: [...changes, change], from: this.originalStep };
+    if (run === undefined) return;
+    const { changes = [], experiment } = this.whatIf ?? {};
+    this.whatIf = { run, changes: [...changes, change], experiment, from: this.originalStep };
     // Only the diagram shows what happens to a message.
     if ('event' in change.gesture) this.#prefersMessages = true;
     this.goTo(stepOfChange(before, this.open!, change));
   }
 
+  /** Replaces the what-if with an experiment of the lesson, and shows its result. */
+  async showExperiment(ref: ExperimentRef): Promise<void> {
+    const page = this.page!;
+    const { buttons, choices } = page.experiments!;
+    const experiment = (ref.of === 'task' ? buttons : choices)[ref.index]!;
+    const { scenario, writtenKind, panels } = page.run!.whatIf!;
+    const run =
+      'run' in experiment
+        ? experiment.run
+        : await this.#simulate({ scenario, writtenKind, panels, gesture: experiment.gesture });
+    if (run === undefined) return;
+    const gesture = 'gesture' in experiment ? experiment.gesture : undefined;
+    this.#controls.get(page.id)?.reset(gesture?.do === 'set-controls' ? gesture.positions : undefined);
+    const changes = [{ action: `What-if: ${experiment.label}`, text: experiment.label }];
+    this.whatIf = { run, changes, from: this.originalStep, experiment: ref, isControlled: ref.of === 'task' };
+    this.goTo(Infinity);
+  }
+
+  /** The run of a choice returns to its question. */
   undo(): void {
-    this.showPage(this.pageIndex, this.originalStep);
+    if (this.whatIf?.experiment?.of === 'choice') this.#showQuestion(this.pageIndex, this.page!.run!.questions[0]!);
+    else this.showPage(this.pageIndex, this.originalStep);
   }
 
   /** Keeps the position and the answers. A timeline is drawn at export, so its notes stay. */
@@ -417,6 +453,26 @@ export class Player {
     const { page } = this;
     if (page?.lesson === undefined || page.run?.whatIf !== undefined) return false;
     return this.isAtEnding && this.comparedSide === undefined && this.pairedFailure === page;
+  }
+
+  /** Resolves to undefined if the change is refused, or if the reader moves on meanwhile. */
+  async #simulate(request: WhatIfRequest): Promise<Run | undefined> {
+    const attempt = (this.attempt = {});
+    this.#onChange();
+    const response = await simulate(request);
+    if (this.attempt !== attempt) return undefined;
+    if ('run' in response) return response.run;
+    this.attempt = response;
+    this.#onChange();
+    return undefined;
+  }
+
+  /** An open question hides the result again, also if the reader has seen it earlier. */
+  #recordResult(): void {
+    const { page } = this;
+    if (page?.experiments === undefined || this.whatIf !== undefined) return;
+    if (this.openQuestionOf(page) !== undefined) this.#seenResults.delete(page.id);
+    else if (this.stop!.showsResult) this.#seenResults.add(page.id);
   }
 
   #skip(question: Question): void {
@@ -451,15 +507,15 @@ export class Player {
   }
 
   /** The last step shows the whole run. */
-  #showControlled({ text, gesture, response }: ControlResult): void {
+  #showControlled({ text, response }: ControlResult): void {
     if (response !== undefined && 'refusal' in response) {
       this.attempt = response;
       return this.#onChange();
     }
-    const changes = [{ action: `What-if: ${text || 'no change'}`, text, gesture }];
+    const changes = [{ action: `What-if: ${text || 'no change'}`, text }];
     // The layout of a what-if stays while a drag passes the scenario's own value.
     const run = response?.run ?? (this.controls?.isDragging ? { ...this.page!.run!, questions: [] } : undefined);
-    this.whatIf = run && { run, changes, from: this.originalStep };
+    this.whatIf = run && { run, changes, isControlled: true, from: this.originalStep };
     this.goTo(Infinity);
   }
 
@@ -478,7 +534,8 @@ export class Player {
   }
 
   get #hasRule(): boolean {
-    return this.page?.lesson !== undefined && (this.whatIf === undefined || this.isControlled);
+    if (this.page?.lesson === undefined) return false;
+    return this.whatIf === undefined || this.isControlled || this.shownChoice !== undefined;
   }
 
   #layOut(run: Run): ScaledRun {

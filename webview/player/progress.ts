@@ -49,6 +49,7 @@ export function restoreProgress(player: Player): PlayerProgress {
       saveAnswers();
       const { page } = player;
       if (page?.lesson === undefined || finished.has(page.id) || !player.isAtEnding) return;
+      if (player.whatIf?.experiment?.of === 'choice') return;
       finished.add(page.id);
       write(finishedKey(page), 'true');
     },

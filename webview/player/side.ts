@@ -12,6 +12,7 @@ import { layOutColumn } from '../ui/column-layout';
 import { stepThroughButton } from './added-pages';
 import { chapterNoteTemplate } from './chapter-note';
 import { controlsTemplate, endingParts, foldsTemplate, remedyOffers } from './ending';
+import { taskDock } from './experiments';
 import { figuresTemplate } from './figures';
 import { attemptTemplate, messageOffers, overviewOffer } from './offers';
 import type { Player } from './player';
@@ -30,6 +31,7 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
   });
   return html`<aside class="p-side ${player.isAtEnding ? 'p-closing' : ''}" aria-label="Step details">
     <div class="column" data-screen=${screen} tabindex="0" role="group" aria-label="Text and panels">${parts}</div>
+    ${screen === 'step' ? taskDock(player, page) : nothing}
     ${attemptTemplate(player)}${page.lesson === undefined ? controlsTemplate(player, page) : nothing}
   </aside>`;
 }

@@ -13,8 +13,9 @@ import type { ScriptQuestion, StopDescription, StopText } from '../../src/trace/
 import { KIND } from '../../src/trace/trace';
 import { withInlineMarkup } from '../ui/inline-markup';
 import { resultTemplate, ruleTemplate } from '../ui/lesson-ending';
-import { questionTemplate } from '../ui/question';
+import { choiceRunTemplate, questionTemplate } from '../ui/question';
 import { htmlWithWholeNames, withWholeNames } from '../ui/whole-names';
+import { choiceRunsOf, questionTextOf } from './experiments';
 import type { Player } from './player';
 
 type View = TemplateResult | typeof nothing;
@@ -30,7 +31,9 @@ export function stepText(player: Player, page: Page, open: OpenRun, stop: Player
   const hasRule = texts.some(({ kind }) => kind === 'ending');
   // An ending lists the cards below its controls.
   const shown = texts.filter(({ kind }) => !hasRule || kind !== 'card');
-  const views = shown.map((text) => textTemplate(page, open, step, text));
+  const views = shown.map((text) =>
+    text.kind === 'ending' ? endingTemplate(player, page) : textTemplate(page, open, step, text),
+  );
   return html`<div class="p-step-text" role="status" aria-label="Caption">${aboutTemplate(player, page, stop)}${views}</div>
     ${asked && questionPart(player, asked)}`;
 }
@@ -40,8 +43,12 @@ function textTemplate({ lesson }: Page, open: OpenRun, step: number, text: StopT
   if (text.kind === 'question') return nothing;
   if (text.kind === 'caption') return captionTemplate(open, step);
   if (text.kind === 'result') return resultPart(open, text.step);
-  if (text.kind === 'ending') return ruleTemplate(lesson!.ending);
   return html`<p class="p-introduction">${withInlineMarkup(lesson!.introduction)}</p>`;
+}
+
+function endingTemplate({ shownChoice }: Player, { lesson, run }: Page): TemplateResult {
+  if (shownChoice === undefined) return ruleTemplate(lesson!.ending);
+  return choiceRunTemplate(questionTextOf(run!.questions[0]!), shownChoice, proseTemplate);
 }
 
 function resultPart({ run, scene, steps, trace }: OpenRun, step: number): TemplateResult {
@@ -52,10 +59,10 @@ function resultPart({ run, scene, steps, trace }: OpenRun, step: number): Templa
 
 /** The key keeps the focus of a choice from passing to the next question. */
 function questionPart(player: Player, part: ScriptQuestion<Question>): TemplateResult {
-  const { setup = '', ask, choices } = part.question;
-  const question = { setup, ask, choices: choices.map((choice) => ({ ...choice, text: choice.html })) };
+  const question = questionTextOf(part.question);
+  const runs = choiceRunsOf(player, part.question);
   const choose = (choice: number): void => player.choose(choice);
-  return html`${keyed(part.question, questionTemplate(question, part.choice, { content: proseTemplate, choose }))}`;
+  return html`${keyed(part.question, questionTemplate(question, part.choice, { content: proseTemplate, choose, runs }))}`;
 }
 
 function captionTemplate({ steps, trace, captionBesideResult }: OpenRun, step: number): TemplateResult {

@@ -47,9 +47,11 @@ function spokenResult(store: Store, run: Run): string[] {
 }
 
 function lessonTexts(store: Store, run: Run): string[] {
-  const { lesson, about = '' } = run.info;
+  const { lesson, experiment, about = '' } = run.info;
   return currentStop(store, run).texts.flatMap((text) => {
     if (text.kind === 'introduction') return lesson === undefined ? about : withoutMarkup(lesson.introduction);
+    // The run of a choice has no rule, and its verdict has its own announcement.
+    if (text.kind === 'ending' && experiment?.of === 'choice') return [];
     if (text.kind === 'ending') return spokenEnding(lesson!.ending);
     if (text.kind !== 'question') return [];
     const { question, choice } = text;

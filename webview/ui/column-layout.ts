@@ -123,7 +123,7 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
   /** Puts the controls before the advice if they would be out of view. An expanded chapter note does not count. */
   function orderEnding(heightPx: number): void {
     if (column.querySelector('.column-note [aria-expanded=true]') !== null) return;
-    const control = [...column.querySelectorAll<HTMLElement>('.value-control')].at(-1);
+    const control = [...column.querySelectorAll<HTMLElement>('.value-control, .task-buttons')].at(-1);
     const abovePx = part('.column-text').offsetHeight + part('.column-note').offsetHeight;
     const isCut = control !== undefined && abovePx + control.offsetTop + control.offsetHeight > heightPx;
     column.classList.toggle('controls-first', isCut);

@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { withoutMarkup } from '../../src/base/inline-markup';
-import type { LessonEnding } from '../../src/rpc/lesson';
+import type { LessonEnding, TaskButton } from '../../src/rpc/lesson';
 import { resultHeading } from '../../src/trace/labels/result-caption';
 import { withInlineMarkup } from './inline-markup';
 import { withWholeNames } from './whole-names';
@@ -18,6 +18,22 @@ export function ruleTemplate({ rule }: LessonEnding): TemplateResult {
 
 export function practiceTemplate({ practice, cost }: LessonEnding): TemplateResult {
   return html`<p class="practice"><strong>In practice,</strong> ${withInlineMarkup(practice)} ${withInlineMarkup(cost)}</p>`;
+}
+
+export function taskTemplate({ try: task }: LessonEnding): TemplateResult | typeof nothing {
+  return task === undefined ? nothing : html`<p class="try">${withInlineMarkup(task)}</p>`;
+}
+
+/** `shown` is the index of the button whose run is on screen. A press of that button undoes it. */
+export function taskButtons(
+  buttons: readonly TaskButton[],
+  shown: number | undefined,
+  actions: { show(index: number): void; undo(): void },
+): TemplateResult | typeof nothing {
+  if (buttons.length === 0) return nothing;
+  const button = ({ label }: TaskButton, index: number): TemplateResult =>
+    html`<button aria-pressed=${index === shown} @click=${() => (index === shown ? actions.undo() : actions.show(index))}>${label}</button>`;
+  return html`<div class="task-buttons" role="group" aria-label="Task">${buttons.map(button)}</div>`;
 }
 
 export function spokenEnding(ending: LessonEnding): string {

@@ -5,10 +5,19 @@ import { feedbackOn } from '../../src/rpc/prediction';
 import type { Feedback, QuestionText } from '../../src/rpc/prediction';
 import { NO_CHOICE } from '../../src/trace/stops';
 
+/** The choices whose run the reader can watch now. */
+export interface ChoiceRuns {
+  readonly indices: readonly number[];
+  show(choice: number): void;
+}
+
+export const BACK_TO_QUESTION = 'Back to the question';
+
 interface QuestionView {
   /** Renders a text of the question, which is plain in the editor, and HTML in the player. */
   content(text: string): unknown;
   choose(choice: number): void;
+  readonly runs?: ChoiceRuns | undefined;
 }
 
 const MARKS = {
@@ -40,6 +49,38 @@ function choiceButton({ choices }: QuestionText, index: number, chosen: number, 
   </button>`;
 }
 
-function feedbackParagraph({ lead, text }: Feedback, view: QuestionView): TemplateResult {
-  return html`<div><strong>${lead}</strong> ${view.content(text)}</div>`;
+function feedbackParagraph({ choice, lead, text }: Feedback, view: QuestionView): TemplateResult {
+  const { runs } = view;
+  const link = runs?.indices.includes(choice) ? runLink('Show this run', () => runs.show(choice)) : nothing;
+  return html`<div><strong>${lead}</strong> ${view.content(text)} ${link}</div>`;
+}
+
+/** The feedback of a prediction precedes the result, so the ending offers its runs. */
+export function choiceRunLinks(
+  question: Pick<QuestionText, 'choices'>,
+  chosen: number,
+  runs: ChoiceRuns,
+): TemplateResult[] {
+  const offered = feedbackOn(question, chosen).filter(({ choice }) => runs.indices.includes(choice));
+  return offered.map(({ choice }) =>
+    runLink(`Show the run of ${choice === chosen ? 'your' : 'the right'} answer`, () => runs.show(choice)),
+  );
+}
+
+/** Replaces the ending while the run of a choice is shown. */
+export function choiceRunTemplate(
+  question: QuestionText,
+  index: number,
+  content: QuestionView['content'],
+): TemplateResult {
+  return html`<div class="prediction choice-run" role="group" aria-label="The answer that this run shows">
+    ${question.setup === '' ? nothing : html`<div class="setup">${content(question.setup)}</div>`}
+    <div class="ask">${content(question.ask)}</div>
+    <ol role="list"><li>${choiceButton(question, index, index, { content, choose() {} })}</li></ol>
+    <div class="feedback"><div>${content(question.choices[index]!.reason)}</div></div>
+  </div>`;
+}
+
+export function runLink(label: string, onClick: () => void): TemplateResult {
+  return html`<button class="run-link" @click=${onClick}>${label}</button>`;
 }

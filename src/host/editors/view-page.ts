@@ -150,6 +150,7 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
         await commands.executeCommand(`faultline.${command}`);
       },
       whatIf: async ({ what }) => changes?.onWhatIf(view, what),
+      showExperiment: async ({ experiment }) => changes?.showExperiment(view, experiment),
       picture: async ({ use, scene }) => (await pictures()).start(shown(scene.run), use, scene),
       raster: ({ answer }) => pictureExport?.answer(answer),
       copied: ({ problem }) =>

@@ -179,7 +179,7 @@ function whatIfBaseOf(draft: Draft, trace: Trace, report: WhyReport): WhatIfBase
     scenario: whatIfText(draft, 'What-if'),
     writtenKind: writtenVerdict(draft.scenario, trace)?.kind,
     controls,
-    panels: controls && panels?.isMain && panels.is !== 'runs' ? withoutCaptions(panels) : undefined,
+    panels: panels?.isMain && panels.is !== 'runs' ? withoutCaptions(panels) : undefined,
     links: draft.scenario.notes.flatMap(({ at, see }) => (see === undefined ? [] : [{ at, see }])),
     subjects: possibleSubjects(draft.scenario),
     settings: changes

@@ -5,7 +5,7 @@
 import { spokenFeedback } from '../../../src/rpc/prediction';
 import type { PosedPrediction } from '../../../src/rpc/prediction';
 import { END_KEY, NO_CHOICE, questionKey } from '../../../src/trace/stops';
-import { currentStop } from '../../store/steps/stops';
+import { currentStop, goToQuestion } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
 import { focusDiagram } from '../../ui/focus-diagram';
@@ -20,6 +20,8 @@ export interface FirstVisit {
   skip(): void;
   /** Makes a move back. From the end of a completed visit, it hides the future again. */
   goBack(move: () => void): void;
+  /** Shows the question of the current run with an earlier answer. `hidesFuture` continues the visit. */
+  returnToQuestion(answer: number, hidesFuture: boolean): void;
   /** Shows the whole run. Does nothing without a visit. */
   end(): void;
 }
@@ -33,10 +35,13 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
   let isRequested = false;
   /** The run whose visit has reached its last stop, until the reader leaves that stop. */
   let completed: Run | undefined;
+  /** The answer of the latest original run. It outlasts a what-if. */
+  let lastAnswer: number | undefined;
   store.preload(async (run) => {
     const { lesson, isWhatIf } = run.info;
     if (isWhatIf === true || (!isWanted && lesson === undefined)) return;
     run.question = await transport.request('prediction', { run: run.number }).catch(() => undefined);
+    run.answer = run.question && lastAnswer;
   });
   for (const topic of ['run', 'progress'] as const) store.on(topic, update);
   store.on('step', onStep);
@@ -50,6 +55,7 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
     choose,
     skip: passQuestion,
     goBack,
+    returnToQuestion,
     end,
   };
 
@@ -62,10 +68,12 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
       subject = undefined;
     }
     if (run === undefined) return;
-    if (isWanted) {
+    // The host returns a changed run to the original, for which the visit waits.
+    const isChanged = run.info.isWhatIf === true || run.info.tried !== undefined;
+    if (isWanted && !isChanged) {
       isWanted = isRequested = false;
       subject = run;
-      run.answer = undefined;
+      run.answer = lastAnswer = undefined;
       // The host can locate the question only in a finished run, so everything is hidden until then.
       store.setVisit({ limit: 0, end });
     }
@@ -81,11 +89,11 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
   }
 
   function begin(run: Run, prediction: PosedPrediction | undefined): void {
-    if (prediction === undefined || run.info.isWhatIf === true) return end();
+    if (prediction === undefined) return end();
     run.question = prediction;
     const isResumed = store.view.visitChoice !== undefined;
     const chosen = store.view.visitRevision === prediction.revision ? savedChoice() : NO_CHOICE;
-    run.answer = prediction.choices[chosen] === undefined ? undefined : chosen;
+    run.answer = lastAnswer = prediction.choices[chosen] === undefined ? undefined : chosen;
     store.setView({
       visitChoice: run.answer ?? NO_CHOICE,
       visitRevision: prediction.revision,
@@ -118,7 +126,19 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
     // A fold and a node's perspective need the whole run.
     const resumes = run === completed && view.seeAs === '' && (view.sideTab ?? 'chapter') === 'chapter';
     move();
-    if (!resumes || run?.question === undefined) return;
+    if (resumes && run !== undefined) resume(run);
+  }
+
+  function returnToQuestion(answer: number, hidesFuture: boolean): void {
+    const run = store.run!;
+    run.answer = lastAnswer = answer;
+    goToQuestion(store, run);
+    if (hidesFuture) resume(run);
+  }
+
+  function resume(run: Run): void {
+    if (run.question === undefined) return;
+    subject = run;
     store.setView({ visitChoice: run.answer });
     store.setVisit({ prediction: run.question, limit: undefined, end });
   }
@@ -128,7 +148,7 @@ export function createFirstVisit(store: Store, transport: Transport): FirstVisit
     const prediction = run && currentStop(store, run).asked?.question;
     const choice = prediction?.choices[chosen];
     if (run === undefined || prediction === undefined || choice === undefined || run.answer !== undefined) return;
-    run.answer = chosen;
+    run.answer = lastAnswer = chosen;
     transport.send({ type: 'predicted', how: choice.right === true ? 'right' : 'wrong' });
     store.setView({ stop: questionKey(), visitChoice: run.visit && chosen });
     passQuestion();

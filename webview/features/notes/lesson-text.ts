@@ -6,7 +6,8 @@ import type { EditorStop } from '../../store/steps/stops';
 import type { Run } from '../../store/store';
 import { withInlineMarkup } from '../../ui/inline-markup';
 import { ruleTemplate } from '../../ui/lesson-ending';
-import { questionTemplate } from '../../ui/question';
+import { choiceRunTemplate, questionTemplate } from '../../ui/question';
+import type { ChoiceRuns } from '../../ui/question';
 import { withWholeNames } from '../../ui/whole-names';
 import { textTemplate } from './step-text';
 
@@ -19,24 +20,31 @@ interface LessonTextOptions {
   readonly caption: () => string;
   readonly result: () => TemplateResult;
   readonly choose: (choice: number) => void;
+  readonly runs: ChoiceRuns | undefined;
 }
 
 export const MAX_ABOUT_CHARS = 2_000;
 
 /** Omits the readers' notes. The author's notes and the caption form one block. */
 export function lessonText({ info }: Run, texts: readonly Text[], options: LessonTextOptions): Template[] {
-  const { source, caption, result, choose } = options;
+  const { source, caption, result, choose, runs } = options;
   const words = texts.filter(isNoteOrCaption);
   return texts.map((text) => {
     if (text.kind === 'question')
-      return questionTemplate(text.question, text.choice, { content: withWholeNames, choose });
+      return questionTemplate(text.question, text.choice, { content: withWholeNames, choose, runs });
     if (text.kind === 'introduction') return introductionTemplate(info);
-    if (text.kind === 'ending') return ruleTemplate(info.lesson!.ending);
+    if (text.kind === 'ending') return endingTemplate(info);
     if (text.kind === 'result') return wordsTemplate([result()]);
     if (text !== words[0]) return nothing;
     const paragraphs = words.map((each) => textTemplate('note' in each ? [each.note] : caption(), source));
     return wordsTemplate(paragraphs);
   });
+}
+
+function endingTemplate({ lesson, experiment }: Run['info']): TemplateResult {
+  const { ending, choiceRuns } = lesson!;
+  if (experiment?.of !== 'choice' || choiceRuns === undefined) return ruleTemplate(ending);
+  return choiceRunTemplate(choiceRuns.question, experiment.index, withWholeNames);
 }
 
 function wordsTemplate(paragraphs: readonly TemplateResult[]): TemplateResult {

@@ -9,7 +9,7 @@ import type { FirstVisit } from './first-visit';
 import type { NextScenario } from './next-scenario';
 
 export interface StopMoves {
-  /** Plays to the next stop. From the last one, it opens the next scenario. */
+  /** Plays to the next stop. From the last one, it opens the next scenario, or returns to the question. */
   forward(): void;
   back(): void;
 }
@@ -27,6 +27,8 @@ export function createStopMoves(
       const { run } = store;
       if (run === undefined) return;
       const { key, asked } = currentStop(store, run);
+      const isChoiceRun = run.info.experiment?.of === 'choice';
+      if (key === END_KEY && isChoiceRun) return transport.send({ type: 'showExperiment' });
       if (key === END_KEY) return next.title === undefined ? undefined : next.open();
       if (continuesBurst() && asked?.choice === NO_CHOICE) return finishMotion();
       if (asked !== undefined) visit.skip();
@@ -35,7 +37,7 @@ export function createStopMoves(
       if (store.endOf(store.step) !== shownEvent) requestMotion();
       else finishMotion();
       // From the steps alone, the host cannot distinguish this move from a jump to the end.
-      if (currentStop(store, run).key === END_KEY) transport.send({ type: 'readToEnd' });
+      if (currentStop(store, run).key === END_KEY && !isChoiceRun) transport.send({ type: 'readToEnd' });
       onMove();
     },
     back() {

@@ -10,6 +10,7 @@ import type { EditorStop } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
 import { icon } from '../../ui/icon';
+import { BACK_TO_QUESTION } from '../../ui/question';
 
 /** The buttons are the same elements at all stops, and are never `disabled`, so that they keep the focus. */
 export function footer(store: Store, run: Run, moves: StopMoves, next: NextScenario): TemplateResult | typeof nothing {
@@ -23,8 +24,11 @@ export function footer(store: Store, run: Run, moves: StopMoves, next: NextScena
 }
 
 function nextButton(run: Run, { key, asked }: EditorStop, moves: StopMoves, next: NextScenario): TemplateResult {
-  const title = key === END_KEY ? next.title : undefined;
-  const action = asked?.choice === NO_CHOICE ? 'Skip' : 'Next';
+  const returns = key === END_KEY && run.info.experiment?.of === 'choice';
+  const leaves = key === END_KEY && !returns;
+  const title = leaves ? next.title : undefined;
+  const stepAction = asked?.choice === NO_CHOICE ? 'Skip' : 'Next';
+  const action = returns ? BACK_TO_QUESTION : stepAction;
   const label = title === undefined ? action : leavingLabel(run, next);
   const shortcut = title === undefined ? 'Enter' : 'J';
   // A title starts with its term, and the rest can reveal the outcome.
@@ -32,7 +36,7 @@ function nextButton(run: Run, { key, asked }: EditorStop, moves: StopMoves, next
   const suffix = name === undefined ? icon('chevron-right') : html` <small>${name}</small>`;
   const look = name === undefined ? '' : 'leaves';
   return html`<button class="primary ${action === 'Skip' ? 'skip' : look}" title="${title ?? action} (${shortcut})" aria-keyshortcuts=${shortcut}
-    aria-disabled=${key === END_KEY && title === undefined} @click=${moves.forward}><span>${label}</span>${suffix}</button>`;
+    aria-disabled=${leaves && title === undefined} @click=${moves.forward}><span>${label}</span>${returns ? nothing : suffix}</button>`;
 }
 
 function leavingLabel(run: Run, { isSummary }: NextScenario): string {

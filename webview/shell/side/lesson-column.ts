@@ -4,6 +4,7 @@ import type { TemplateResult } from 'lit';
 import { createRemedyFinder, remedyButtons } from '../../features/causality/remedy-offer';
 import { unmetSentence } from '../../features/checks/verdicts';
 import type { Controls } from '../../features/controls/controls';
+import { createExperiments } from '../../features/notes/experiments';
 import type { FirstVisit } from '../../features/notes/first-visit';
 import { lessonText } from '../../features/notes/lesson-text';
 import type { NextScenario } from '../../features/notes/next-scenario';
@@ -17,8 +18,7 @@ import type { SideTab } from '../../store/view/view-state';
 import { columnParts } from '../../ui/column';
 import type { ColumnParts } from '../../ui/column';
 import { layOutColumn } from '../../ui/column-layout';
-import { practiceTemplate } from '../../ui/lesson-ending';
-import { withInlineMarkup } from '../../ui/inline-markup';
+import { practiceTemplate, taskTemplate } from '../../ui/lesson-ending';
 import type { Services } from '../services';
 import type { FirstTab } from './first-tab';
 import { hasOpenFold, lessonFolds } from './lesson-folds';
@@ -56,6 +56,7 @@ export function createLessonColumn(
 ): LessonColumn {
   const { store, transport, sideTabs, why } = services;
   const findOffer = createRemedyFinder(why, transport, onChange);
+  const { task, dock, choiceRuns, endingLinks } = createExperiments(store, transport, visit);
   /** The step of the latest note form. Otherwise a question hides the notes, because they can state its answer. */
   let annotatedStep: number | undefined;
 
@@ -100,6 +101,7 @@ export function createLessonColumn(
     });
     return html`<div class="column lesson" data-screen=${screen} role="region" aria-label="Step" tabindex="0">${parts}</div>
       ${screen === 'form' ? html`<div class="note-dock">${noteEditor()}</div>` : nothing}
+      ${screen === 'step' && !hasOpenFold(store, sideTabs) ? dock(run) : nothing}
       ${isLesson(run) || screen === 'form' ? nothing : controls.element}${lessonFolds(services, run, panels, foldedReferences(run))}`;
   }
 
@@ -110,7 +112,11 @@ export function createLessonColumn(
     switch (screen) {
       case 'form':
         return isAtRule(store)
-          ? { text: [text, task(run)], note: practiceTemplate(run.info.lesson!.ending), rest: ownNotes }
+          ? {
+              text: [text, taskTemplate(run.info.lesson!.ending)],
+              note: practiceTemplate(run.info.lesson!.ending),
+              rest: ownNotes,
+            }
           : { text: [text, ownNotes] };
       case 'page':
         return { note: chapterNote };
@@ -124,6 +130,7 @@ export function createLessonColumn(
         return { text: [text, ownNotes], note: [unmet, above, chapterNote], rest: [below, links] };
       }
       case 'ending':
+        if (run.info.experiment?.of === 'choice') return { text, note: chapterNote, rest: ownNotes };
         return {
           text,
           note: [practiceTemplate(run.info.lesson!.ending), chapterNote],
@@ -146,6 +153,7 @@ export function createLessonColumn(
       caption,
       result: () => resultText(store, run),
       choose: visit.choose,
+      runs: choiceRuns(run),
     });
   }
 
@@ -178,11 +186,6 @@ export function createLessonColumn(
     const offer = findOffer(run, controls.all);
     return html`${task(run)}
       ${controls.element}
-      <div class="offers">${offer && remedyButtons(why, offer)}${next.puzzleLink()}</div>`;
+      <div class="offers">${offer && remedyButtons(why, offer)}${endingLinks(run)}${next.puzzleLink()}</div>`;
   }
-}
-
-function task({ info }: Run): Template {
-  const suggestion = info.hasControls === true ? info.lesson?.ending.try : undefined;
-  return suggestion === undefined ? nothing : html`<p class="try">${withInlineMarkup(suggestion)}</p>`;
 }

@@ -102,6 +102,11 @@ export function moveOneStop(store: Store, run: Run, by: 1 | -1): void {
   else store.goNear(event);
 }
 
+export function goToQuestion(store: Store, run: Run): void {
+  const stop = writtenStops(store, run).find(({ asked }) => asked !== undefined);
+  if (stop !== undefined) store.goToStop(eventOfStop(store, run, stop), stop.key);
+}
+
 /** Moves to the stop of the current step that shows the readers' notes. */
 export function goToCards(store: Store, run: Run): void {
   if (shownNotes(store, run).some(({ isInNotesFile }) => isInNotesFile)) return;

@@ -20,6 +20,7 @@ export function trackReadingProgress({ progress, views }: Host): Disposable {
     progress.opened(id);
     const { run } = view.feed;
     if (view.step === undefined || run === undefined || view.step.run !== run.number) return;
+    if (run.info.experiment?.of === 'choice') return;
     const { row, rows = Infinity } = view.step.story ?? { row: view.step.event + 1, rows: run.trace.length };
     const steps = visited.get(view) ?? new Set();
     visited.set(view, steps.add(row));

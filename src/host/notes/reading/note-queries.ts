@@ -73,7 +73,7 @@ export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['ne
   };
 }
 
-/** Opens the next scenario or the summary. The current view closes, unless that would discard its what-if. */
+/** Opens the next scenario or the summary. The current view closes, unless it has the reader's own changes. */
 export async function openNextScenario(host: Host, view: View, changes: Changes | undefined): Promise<void> {
   const next = await scenarioAfter(host, view.uri);
   if (next === undefined) return;
@@ -86,7 +86,7 @@ export async function openNextScenario(host: Host, view: View, changes: Changes 
     await openDiagram(uri);
   } else await (await import('./summary-panel')).openSummary(host, next.listedIn);
   // VS Code has already closed a preview tab.
-  if (wasActive && host.views.all.has(view) && changes?.hasWhatIf(view) !== true) view.panel.dispose();
+  if (wasActive && host.views.all.has(view) && changes?.hasOwnChanges(view) !== true) view.panel.dispose();
 }
 
 /** Returns the prediction of a view. Its choices don't apply to a run with another seed or to a variant. */

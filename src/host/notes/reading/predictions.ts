@@ -11,7 +11,10 @@ export async function askPrediction(host: Host, uri: Uri): Promise<void> {
   const { progress, views } = host;
   const { openPrediction } = await import('../../../notes/predictions/all');
   const id = scenarioIdOf(uri);
-  if (id === undefined || openPrediction(progress.now, id) === undefined || isAsked(progress.now, id)) return;
+  if (id === undefined || openPrediction(progress.now, id) === undefined) return;
+  // A question applies only to the original run.
+  host.showOriginal(uri);
+  if (isAsked(progress.now, id)) return;
   progress.asked(id);
   for (const view of viewsOf(views, id)) resumePrediction(host, view);
 }

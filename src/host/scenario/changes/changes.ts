@@ -5,6 +5,7 @@
 import { Range, WorkspaceEdit, workspace } from 'vscode';
 import type { Disposable, TextDocument, Uri } from 'vscode';
 import type { WhatIfAction } from '../../../rpc/messages';
+import type { ExperimentRef } from '../../../rpc/lesson';
 import type { Drag, DragLimit } from '../../../rpc/drag';
 import type { Experiment } from '../../../rpc/why';
 import type { Draft } from '../../../scenario/edit/draft';
@@ -18,7 +19,7 @@ import { CHANGED_SINCE, createDrafts, failingText, otherSeedMessage, reject } fr
 import type { ChangeCommand } from '../gestures/change-names';
 import { resolvePoint } from '../gestures/change-point';
 import type { ScenarioStore } from '../open/scenario-store';
-import { changesRun } from '../what-if/what-if';
+import { changesRun, hasOwnChanges, isSuspension } from '../what-if/what-if';
 import type { KeepOptions } from './keep';
 import { watchWhatIfLifetime } from './what-if-lifetime';
 import { createWhatIfSteps } from './what-if-steps';
@@ -35,6 +36,8 @@ export interface Changes extends Disposable {
   unavailable(view: View, run: number, event: number, node: string): Promise<readonly ChangeCommand[]>;
   /** Applies an experiment of *Why*. With `isCompared`, opens its run beside the displayed one instead. */
   experiment(view: View, run: number, experiment: Experiment, isCompared?: boolean): Promise<void>;
+  /** Shows an experiment of the view's lesson, or else its original run. */
+  showExperiment(view: View, experiment: ExperimentRef | undefined): Promise<void>;
   /** Increments the seed. */
   anotherSeed(view: View): Promise<void>;
   /** Applies the gesture that `plan` returns. Resolves to the reason for a failure, or to undefined. */
@@ -48,7 +51,10 @@ export interface Changes extends Disposable {
   /** Sends the what-if to a newly opened view. */
   sendWhatIf(view: View): void;
   onWhatIf(view: View, action: WhatIfAction): Promise<void>;
+  /** False while the what-if is suspended. */
   hasWhatIf(view: View): boolean;
+  /** Whether closing the view would discard more than the controls' positions and the lesson's experiments. */
+  hasOwnChanges(view: View): boolean;
   /** Puts the displayed run into a file. Resolves to that file, or to undefined if nothing was written. */
   keep(view: View, options?: KeepOptions): Promise<Uri | undefined>;
   /** Resolves to the file that `keep` would use, or to undefined if it would ask for a folder. */
@@ -116,6 +122,12 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
       const refusal = await (isCompared ? whatIf.compareWithStep : whatIf.add)(view, draft, gesture);
       if (refusal !== undefined) reject(view, refusal);
     },
+    async showExperiment(view, experiment) {
+      const scenario = store.find(view.uri);
+      if (view.viewType !== SCENARIO_EDITOR || scenario === undefined) return;
+      if (experiment === undefined) return store.showOriginal(view.uri);
+      await (await import('./lesson-experiment')).showExperiment(host, view, scenario, experiment);
+    },
     async anotherSeed(view) {
       if (view.viewType !== SCENARIO_EDITOR) return;
       const document = await workspace.openTextDocument(view.uri);
@@ -151,13 +163,16 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
     sendWhatIf: whatIf.reportTo,
     async onWhatIf(view, action) {
       if (view.viewType !== SCENARIO_EDITOR) return;
+      // *Keep* and *Compare* apply to the suspended changes.
+      if (isSuspended(view) && action !== 'undo' && action !== 'redo') whatIf.undo(view);
       if (action === 'compare') await whatIf.compareWithBefore(view);
       else if (action === 'keep') await keep(view);
       else if (action === 'keepInFile') await keep(view, { target: 'file' });
       else if (action === 'keepAsVariant') await keep(view, { target: 'variant' });
       else whatIf[action](view);
     },
-    hasWhatIf: (view) => view.viewType === SCENARIO_EDITOR && whatIf.of(view).length > 0,
+    hasWhatIf: (view) => view.viewType === SCENARIO_EDITOR && whatIf.of(view).length > 0 && !isSuspended(view),
+    hasOwnChanges: (view) => hasOwnChanges(whatIf.of(view)),
     keep,
     async keptFile(view) {
       const scenario = store.find(view.uri);
@@ -165,6 +180,10 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
     },
     dispose: () => lifetime.dispose(),
   };
+
+  function isSuspended(view: View): boolean {
+    return isSuspension(whatIf.of(view).at(-1));
+  }
 
   async function change(view: View, draft: Draft, gesture: Gesture): Promise<void> {
     const why = await whatIf.add(view, draft, gesture);

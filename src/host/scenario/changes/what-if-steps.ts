@@ -28,7 +28,7 @@ export interface WhatIfSteps {
   shownIn(view: View): ShownWhatIf;
   undo(view: View): void;
   redo(view: View): void;
-  /** Removes all steps. */
+  /** Removes all steps, and restores the what-if that they have replaced. */
   end(view: View): void;
   /** Sends the state to a newly opened view, now and whenever it changes. */
   reportTo(view: View): void;
@@ -152,18 +152,21 @@ export function createWhatIfSteps(store: ScenarioStore, onError: (error: unknown
     if (failure !== undefined) {
       undoneFailures.set(failure.previous, view.feed.run!);
       pin(view, failure.previous);
-    } else if (steps.length > 0) scenario?.setWhatIf(steps.slice(0, -1), [steps.at(-1)!, ...scenario.undone]);
+    } else if (steps.length > 0) {
+      const last = steps.at(-1)!;
+      scenario?.setWhatIf(last.replaced ?? steps.slice(0, -1), [last, ...scenario.undone]);
+    }
   }
 
   function redo(view: View): void {
     const scenario = store.find(view.uri);
     const [next, ...later] = scenario?.undone ?? [];
     if (failingText(view) !== undefined) pin(view, undoneFailures.get(view.feed.run!));
-    else if (next !== undefined) scenario?.setWhatIf([...scenario.whatIf, next], later);
+    else if (next !== undefined) scenario?.setWhatIf(next.replaced ? [next] : [...scenario.whatIf, next], later);
   }
 
   function end(view: View): void {
-    if (failingText(view) === undefined) store.find(view.uri)?.setWhatIf([]);
+    if (failingText(view) === undefined) store.find(view.uri)?.setWhatIf(stepsOf(view)[0]?.replaced ?? []);
     else pin(view, failureOf(view)?.original);
   }
 

@@ -50,10 +50,12 @@ export function runTargetOf(
 }
 
 /** Removes the written sentences from a changed run. That needs the list of remedies, which activation must not load. */
-export async function scenarioToRun({ scenario, change }: RunTarget): Promise<Scenario> {
+export async function scenarioToRun({ scenario, change, parse, trialSeed }: RunTarget): Promise<Scenario> {
   if (change === undefined) return scenario;
   const { asChangedRun } = await import('../../../scenario/changed-run');
-  return asChangedRun(scenario, change);
+  const { verdict } = scenario;
+  const keepsVerdict = parse.steps.at(-1)?.isOtherScenario === true && trialSeed === undefined;
+  return { ...asChangedRun(scenario, change), ...(keepsVerdict && verdict && { verdict }) };
 }
 
 export function trackCurrentRun(
@@ -125,10 +127,12 @@ export function trackCurrentRun(
   async function runAndShow(target: RunTarget, cancellation: Cancellation): Promise<Finished | undefined> {
     const { scenario, parse, trialSeed } = target;
     const { world } = parse.shown.scenario!;
+    const experiment = trialSeed === undefined ? parse.steps.at(-1)?.experiment : undefined;
     const writability: Writability = {
       ...source.writability,
       ...(trialSeed !== undefined && { tried: { seed: trialSeed, written: world.seed } }),
       ...(changesRun(parse.steps) && { isWhatIf: true }),
+      ...(experiment && { experiment }),
     };
     return (await import('../run/scenario-run')).runLive(scenario, writability, cancellation, (run) => {
       if (cancellation.isCancellationRequested) return;

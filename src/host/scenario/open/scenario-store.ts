@@ -17,6 +17,7 @@ import { openScenario } from './open-scenario';
 import type { OpenScenario } from './open-scenario';
 import { SCENARIO_FILES } from '../../documents/scenario-files';
 import { isWritable } from '../../writable';
+import { changesRun, withOriginalRun } from '../what-if/what-if';
 import { openWhatIfMemory } from '../what-if/what-if-memory';
 import type { WhatIfMemory } from '../what-if/what-if-memory';
 
@@ -24,6 +25,8 @@ export interface ScenarioStore extends Disposable {
   /** Returns the entry of an open document, which lives until the document closes. */
   of(document: TextDocument): OpenScenario;
   find(uri: Uri): OpenScenario | undefined;
+  /** Returns a file to its original run, also in a restored tab whose document is not open yet. */
+  showOriginal(uri: Uri): void;
   readonly codeDiagnostics: CodeDiagnostics;
   readonly whatIfs: WhatIfMemory;
 }
@@ -113,6 +116,14 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
   return {
     of,
     find,
+    showOriginal(uri) {
+      const entry = find(uri);
+      entry?.trySeed(undefined);
+      const steps = entry?.whatIf ?? whatIfs.of(uri);
+      if (!changesRun(steps)) return;
+      if (entry === undefined) whatIfs.set(uri, withOriginalRun(steps));
+      else entry.setWhatIf(withOriginalRun(steps));
+    },
     codeDiagnostics,
     whatIfs,
     dispose() {

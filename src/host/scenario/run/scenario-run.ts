@@ -38,7 +38,15 @@ import { shownLessonOf } from './shown-lesson';
 /** The fields of `DocumentInfo` that come from the document rather than from the scenario. */
 export type Writability = Pick<
   DocumentInfo,
-  'readOnly' | 'bundled' | 'scenarioId' | 'tried' | 'isFailingRun' | 'isWhatIf' | 'preview' | 'previewBar'
+  | 'readOnly'
+  | 'bundled'
+  | 'scenarioId'
+  | 'tried'
+  | 'isFailingRun'
+  | 'isWhatIf'
+  | 'experiment'
+  | 'preview'
+  | 'previewBar'
 >;
 
 /** Steps of a history check per call, which take a few milliseconds. */

@@ -1,10 +1,20 @@
 /** Finds the lesson that the editor shows for a bundled scenario. */
 import { BOOK_FIGURES } from '../../../notes/book/figures';
-import { lessonTextOf } from '../../../notes/course/lessons';
+import { LESSONS, experimentsOf, lessonTextOf } from '../../../notes/course/lessons';
 import type { ShownLesson } from '../../../rpc/lesson';
 
 export function shownLessonOf(scenario: string): ShownLesson | undefined {
   const text = lessonTextOf(scenario);
   const figure = BOOK_FIGURES.find(({ scenarios, difference }) => scenarios.includes(scenario) && !difference);
-  return text && { ...text, figure: figure?.first };
+  return text && { ...text, ...experimentTexts(scenario), figure: figure?.first };
+}
+
+function experimentTexts(scenario: string): Pick<ShownLesson, 'buttons' | 'choiceRuns'> {
+  const { buttons, choices } = experimentsOf(scenario);
+  const question = LESSONS.get(scenario)?.question;
+  const indices = choices.flatMap((experiment, index) => (experiment === null ? [] : [index]));
+  return {
+    buttons: buttons.map(({ label, hint }) => ({ label, hint })),
+    choiceRuns: question === undefined || indices.length === 0 ? undefined : { indices, question },
+  };
 }

@@ -1,9 +1,10 @@
 /** The steps of a what-if, which are held in memory on top of a scenario's text. Independent of VS Code. */
+import type { ExperimentRef } from '../../../rpc/lesson';
 import type { Patch } from '../../../scenario/edit/patch';
 
 export interface WhatIfStep {
   readonly words: string;
-  /** False for an added expectation. */
+  /** False for an added expectation, and for a suspension. */
   readonly changesRun: boolean;
   readonly patch: Patch;
   /** The `until` that the consequence of this step needs. It is no part of `patch`, so it conflicts with no edit. */
@@ -12,6 +13,12 @@ export interface WhatIfStep {
   readonly isControl?: true;
   /** Set if `text` has the faults of a later search than the run that this step changes. */
   readonly isSearchFailure?: true;
+  /** Set for an experiment of a lesson, which is always the first step. */
+  readonly experiment?: ExperimentRef;
+  /** Set if `text` is another bundled scenario, whose verdict stays valid. */
+  readonly isOtherScenario?: true;
+  /** The what-if that this first step has replaced. *Undo* restores it. */
+  readonly replaced?: readonly WhatIfStep[];
   /** The whole scenario after this step. */
   readonly text: string;
   /** The text of the document from which `text` is derived. */
@@ -19,10 +26,38 @@ export interface WhatIfStep {
 }
 
 export function describeSteps(steps: readonly WhatIfStep[]): string {
-  const current = steps.filter((step, k) => !(step.isControl && steps[k + 1]?.isControl));
+  const current = steps.filter((step, k) => !isSuperseded(step, steps[k + 1]));
   return current.map(({ words }) => words).join('; ');
+}
+
+function isSuperseded(step: WhatIfStep, next: WhatIfStep | undefined): boolean {
+  if (next === undefined) return false;
+  return isSuspension(step) || (step.isControl === true && next.isControl === true);
 }
 
 export function changesRun(steps: readonly WhatIfStep[]): boolean {
   return steps.some((step) => step.changesRun);
+}
+
+/** Whether a what-if, or one that it has replaced, has more than the controls and the experiments of a lesson. */
+export function hasOwnChanges(steps: readonly WhatIfStep[]): boolean {
+  return steps.some(({ replaced, isControl }) => (replaced ? hasOwnChanges(replaced) : isControl !== true));
+}
+
+/** Returns the what-if that *Undo* restores after an experiment. Consecutive experiments are one undo step. */
+export function stepsToRestore(steps: readonly WhatIfStep[]): readonly WhatIfStep[] {
+  return steps.at(-1)?.replaced ?? steps;
+}
+
+/** Returns steps that show the original run. The reader's own changes are suspended, and the others are dropped. */
+export function withOriginalRun(steps: readonly WhatIfStep[]): readonly WhatIfStep[] {
+  if (!hasOwnChanges(steps)) return [];
+  const replaced = stepsToRestore(steps);
+  if (!changesRun(replaced)) return replaced;
+  const { base } = replaced[0]!;
+  return [{ words: 'suspended. Undo restores your changes', changesRun: false, patch: [], text: base, base, replaced }];
+}
+
+export function isSuspension(step: WhatIfStep | undefined): boolean {
+  return step?.replaced !== undefined && !step.changesRun;
 }

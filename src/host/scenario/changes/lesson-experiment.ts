@@ -1,0 +1,66 @@
+/** Shows an experiment of a lesson as a what-if of its original run, so that no other tab or lesson opens. */
+import { MODELS } from '../../../models/registry';
+import { experimentsOf } from '../../../notes/course/lessons';
+import type { ExperimentRef } from '../../../rpc/lesson';
+import type { Refusal } from '../../../scenario/edit/change';
+import { openDraft } from '../../../scenario/edit/draft';
+import type { Draft } from '../../../scenario/edit/draft';
+import { patchBetween } from '../../../scenario/edit/patch';
+import { selfContained } from '../../../scenario/edit/what-if';
+import type { Experiment } from '../../../scenario/experiment';
+import { scenarioIdOf } from '../../bundled-files';
+import { loadScenarioFiles } from '../../code/protocol-files';
+import { currentText } from '../../documents/extended-files';
+import { uriOf } from '../../gallery';
+import type { Host } from '../../host';
+import type { View } from '../../view/views';
+import type { OpenScenario } from '../open/open-scenario';
+import { hasOwnChanges, stepsToRestore } from '../what-if/what-if';
+import { nextStep, withConsequence } from '../what-if/what-if-edits';
+import type { NextStep } from '../what-if/what-if-edits';
+import { reject } from './change-drafts';
+
+/** The latest request of each scenario. An earlier one that finishes later is dropped. */
+const latest = new WeakMap<OpenScenario, ExperimentRef>();
+
+export async function showExperiment(
+  host: Host,
+  view: View,
+  scenario: OpenScenario,
+  ref: ExperimentRef,
+): Promise<void> {
+  const { buttons, choices } = experimentsOf(scenarioIdOf(view.uri) ?? '');
+  const experiment = (ref.of === 'task' ? buttons : choices)[ref.index];
+  if (!experiment) return reject(view, 'this lesson has no such experiment');
+  latest.set(scenario, ref);
+  await scenario.settled();
+  const next = await stepOf(host, scenario, experiment);
+  if (latest.get(scenario) !== ref || !host.views.all.has(view)) return;
+  if (!next.ok) return reject(view, next.message);
+  const previous = stepsToRestore(scenario.whatIf);
+  // A control that returns to the lesson's value undoes this step, which must not restore an earlier position.
+  const replaced = next.step.isControl && !hasOwnChanges(previous) ? [] : previous;
+  scenario.setWhatIf([{ ...next.step, words: experiment.label, experiment: ref, replaced }]);
+}
+
+async function stepOf(host: Host, scenario: OpenScenario, experiment: Experiment): Promise<NextStep | Refusal> {
+  const opened = openDraft(scenario.whatIf[0]?.base ?? scenario.currentText, MODELS, scenario.files);
+  if (!opened.ok) return opened;
+  if ('scenario' in experiment) return stepToScenario(host, opened.draft, experiment.scenario);
+  const { gesture } = experiment;
+  const planned = nextStep([], opened.draft, gesture, undefined);
+  if (!planned.ok) return planned;
+  const step = gesture.do === 'set-controls' ? { ...planned.step, isControl: true as const } : planned.step;
+  return withConsequence({ ...planned, step }, gesture, scenario.original?.run);
+}
+
+async function stepToScenario(host: Host, lesson: Draft, id: string): Promise<NextStep | Refusal> {
+  const other = (await host.gallery()).scenarios.find((each) => each.id === id)!;
+  const text = (await currentText(uriOf(other))) ?? '';
+  const opened = openDraft(text, MODELS, (await loadScenarioFiles(uriOf(other), text))?.files);
+  if (!opened.ok) return opened;
+  const draft = selfContained(opened.draft);
+  const patch = patchBetween(lesson, draft);
+  const step = { words: other.title, changesRun: true, patch, text: draft.text, base: lesson.text };
+  return { ok: true, draft, step: { ...step, isOtherScenario: true } };
+}

@@ -1,0 +1,113 @@
+/** The experiments of a lesson in the editor: the buttons of its task, and the runs of its choices. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import type { ExperimentRef } from '../../../src/rpc/lesson';
+import type { Transport } from '../../store/host/transport';
+import { isAtRule } from '../../store/steps/lesson';
+import { showsResult } from '../../store/steps/stops';
+import type { Run, Store } from '../../store/store';
+import { focusDiagram } from '../../ui/focus-diagram';
+import { taskButtons, taskTemplate } from '../../ui/lesson-ending';
+import { BACK_TO_QUESTION, choiceRunLinks, runLink } from '../../ui/question';
+import type { ChoiceRuns } from '../../ui/question';
+import type { FirstVisit } from './first-visit';
+
+type Template = TemplateResult | typeof nothing;
+
+export interface Experiments {
+  /** The task of the ending, with its buttons and its gesture. */
+  task(run: Run): Template;
+  /** At another step: the task that the reader is doing, or the link back from the run of a choice. */
+  dock(run: Run): Template;
+  /** Undefined until the reader has answered, and has seen the lesson's own result. */
+  choiceRuns(run: Run): ChoiceRuns | undefined;
+  endingLinks(run: Run): TemplateResult[];
+}
+
+export function createExperiments(store: Store, transport: Transport, visit: FirstVisit): Experiments {
+  let hasSeenResult = false;
+  let hasSeenTask = false;
+  /** Whether the reader has left a first visit for the run of a choice. */
+  let wasVisiting = false;
+  let previous: Run | undefined;
+  store.on('run', followRun);
+  for (const topic of ['step', 'view'] as const) store.on(topic, recordProgress);
+
+  return {
+    task,
+    choiceRuns,
+    dock(run) {
+      if (run.info.experiment?.of === 'choice')
+        return html`<div class="task-dock">${runLink(BACK_TO_QUESTION, returnToQuestion)}</div>`;
+      return isDoingTask(run) ? html`<div class="task-dock">${task(run)}</div>` : nothing;
+    },
+    endingLinks(run) {
+      const { question, answer } = run;
+      const runs = choiceRuns(run);
+      if (runs === undefined || question === undefined || question.isAfterResult) return [];
+      return choiceRunLinks(question, answer!, runs);
+    },
+  };
+
+  function task({ info: { lesson, experiment, hasControls } }: Run): Template {
+    const buttons = lesson?.buttons ?? [];
+    if (lesson === undefined || (hasControls !== true && buttons.length === 0)) return nothing;
+    const hint = buttons.find((button) => button.hint !== undefined)?.hint;
+    const row = taskButtons(buttons, experiment?.of === 'task' ? experiment.index : undefined, {
+      show: (index) => show({ of: 'task', index }),
+      undo: () => transport.send({ type: 'whatIf', what: 'undo' }),
+    });
+    return html`${taskTemplate(lesson.ending)}${row}${hint === undefined ? nothing : html`<p class="task-hint">${hint}</p>`}`;
+  }
+
+  /** A gesture needs an earlier step, which the reader selects in the diagram. *Back* selects a stop instead. */
+  function isDoingTask({ info, seenBy }: Run): boolean {
+    if (!hasSeenTask || seenBy !== undefined || (info.lesson?.buttons ?? []).length === 0) return false;
+    return info.isWhatIf === true || store.view.stop === undefined;
+  }
+
+  function choiceRuns({ info, answer }: Run): ChoiceRuns | undefined {
+    const indices = info.lesson?.choiceRuns?.indices;
+    if (indices === undefined || answer === undefined || !hasSeenResult) return undefined;
+    return {
+      indices,
+      show(index) {
+        wasVisiting = store.run?.visit !== undefined;
+        // The link disappears with the question, which would drop the focus.
+        document.querySelector<HTMLElement>('.next .primary')?.focus();
+        show({ of: 'choice', index, answer });
+      },
+    };
+  }
+
+  function show(experiment: ExperimentRef): void {
+    transport.send({ type: 'showExperiment', experiment });
+  }
+
+  function returnToQuestion(): void {
+    focusDiagram();
+    transport.send({ type: 'showExperiment' });
+  }
+
+  function recordProgress(): void {
+    const { run } = store;
+    if (run?.info.lesson === undefined) return;
+    hasSeenTask ||= isAtRule(store) || run.info.experiment?.of === 'task';
+    // An open question hides the result again, also if the reader has seen it on an earlier visit.
+    const isAsking = run.visit?.limit !== undefined;
+    hasSeenResult = !isAsking && (hasSeenResult || showsResult(store, run));
+  }
+
+  /** An experiment opens at its result. The run of a choice returns to its question, also by *Undo*. */
+  function followRun(): void {
+    const [before, run] = [previous, store.run!];
+    previous = run;
+    if (before === undefined || before.number === run.number) return;
+    const left = before.info.experiment;
+    if (run.info.experiment !== undefined) return store.move('last');
+    // A new visit asks the question again.
+    if (left?.of !== 'choice' || run.question === undefined || run.visit !== undefined) return;
+    hasSeenResult = true;
+    visit.returnToQuestion(left.answer, wasVisiting);
+  }
+}

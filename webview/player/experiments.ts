@@ -1,0 +1,47 @@
+/** The experiments of a lesson in the player: the buttons of its task, and the runs of its choices. */
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import type { Page, Question } from '../../src/player/deck';
+import type { QuestionText } from '../../src/rpc/prediction';
+import { taskButtons, taskTemplate } from '../ui/lesson-ending';
+import { choiceRunLinks } from '../ui/question';
+import type { ChoiceRuns } from '../ui/question';
+import type { Player } from './player';
+
+type View = TemplateResult | typeof nothing;
+
+export function buttonsTemplate(player: Player, { experiments }: Page): View {
+  const shown = player.whatIf?.experiment;
+  return taskButtons(experiments?.buttons ?? [], shown?.of === 'task' ? shown.index : undefined, {
+    show: (index) => void player.showExperiment({ of: 'task', index }),
+    undo: () => player.undo(),
+  });
+}
+
+/** Keeps the task in view while the reader steps through its run. */
+export function taskDock({ whatIf }: Player, { lesson }: Page): View {
+  return whatIf?.experiment?.of === 'task'
+    ? html`<div class="task-dock">${taskTemplate(lesson!.ending)}</div>`
+    : nothing;
+}
+
+/** Returns undefined until the reader has seen the lesson's own result. */
+export function choiceRunsOf(player: Player, question: Question): ChoiceRuns | undefined {
+  const choices = player.page?.experiments?.choices;
+  if (choices === undefined || !player.hasSeenResult) return undefined;
+  return {
+    indices: choices.flatMap((experiment, index) => (experiment === null ? [] : [index])),
+    show: (index) => void player.showExperiment({ of: 'choice', index, answer: player.choiceOf(question) }),
+  };
+}
+
+export function endingLinks(player: Player, { run }: Page): TemplateResult[] {
+  const question = run!.questions[0];
+  if (question === undefined || question.isAfterResult || player.whatIf !== undefined) return [];
+  const runs = choiceRunsOf(player, question);
+  return runs === undefined ? [] : choiceRunLinks(questionTextOf(question), player.choiceOf(question), runs);
+}
+
+export function questionTextOf({ setup = '', ask, choices }: Question): QuestionText {
+  return { setup, ask, choices: choices.map((choice) => ({ ...choice, text: choice.html })) };
+}
