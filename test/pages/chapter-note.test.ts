@@ -32,7 +32,7 @@ async function placeOfNote(page: Page, column: string): Promise<string> {
 }
 
 async function openEditor(): Promise<View> {
-  const view = await stage.open({ scene: 'none', first: true, query: '&story', width: 922, height: 596 });
+  const view = await stage.open({ scene: 'none', first: true, query: '&story&track-work', width: 922, height: 596 });
   onTestFinished(() => view.close());
   return view;
 }
@@ -72,6 +72,8 @@ test('a user’s scenario has the note on its subject, and that on a fault at it
   const steps = Number(await view.page.getByRole('slider').getAttribute('max'));
   for (let step = 0; step < steps; step++) {
     await view.press('ArrowRight');
+    // The column skips steps during a burst of keys.
+    await view.page.evaluate(() => window.whenIdle());
     headings.add((await heading()).join());
   }
   expect([...headings].sort()).toEqual([OWN_SUBJECTS.transfer, 'Node crash']);
