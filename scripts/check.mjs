@@ -11,8 +11,6 @@ import { runVitest } from './test/vitest.mjs';
 
 /** Files that tests import or bundle, so that the import graph has the affected tests. Other files are read from disk. */
 const IMPORTED_FILE = /^(src|webview|test)\/.*\.ts$/;
-/** The module cache skips the transformation of unchanged files. It is experimental, so npm test runs without it. */
-const VITEST_ARGS = ['--experimental.fsModuleCache'];
 
 ensureDependencies();
 let hasLoadError = false;
@@ -35,8 +33,8 @@ async function runUnitTests() {
   if (untested.length > 0) say(`No unit test imports ${untested.join(', ')}.`);
   return merge(
     loading,
-    await runVitest('unit', { args: VITEST_ARGS, files: onlyAffected ? fast : undefined, allowEmpty: onlyAffected }),
-    await runVitest('unit', { args: VITEST_ARGS, files: slow, withSlow: true, reportName: 'unit-slow' }),
+    await runVitest('unit', { files: onlyAffected ? fast : undefined, allowEmpty: onlyAffected }),
+    await runVitest('unit', { files: slow, withSlow: true, reportName: 'unit-slow' }),
   );
 }
 

@@ -13,7 +13,7 @@ import { runNode } from './steps.mjs';
  */
 export async function runVitest(
   project,
-  { args = [], env = {}, files, allowEmpty = false, withSlow = false, reportName = project } = {},
+  { env = {}, files, allowEmpty = false, withSlow = false, reportName = project } = {},
 ) {
   if (files?.length === 0) return merge();
   checkNodeForTools();
@@ -21,7 +21,7 @@ export async function runVitest(
   mkdirSync(cacheDir, { recursive: true });
   rmSync(report, { force: true });
   const reporters = ['minimal', 'json', './scripts/test/progress-reporter.mjs'].map((name) => `--reporter=${name}`);
-  const options = [...reporters, `--outputFile.json=${report}`, ...(withSlow ? [] : ['--tags-filter=!slow']), ...args];
+  const options = [...reporters, `--outputFile.json=${report}`, ...(withSlow ? [] : ['--tags-filter=!slow'])];
   const command = [
     join(root, 'node_modules/vitest/vitest.mjs'),
     'run',
