@@ -43,16 +43,16 @@ export function idOf(path: string): string {
 const FLAGSHIPS: ReadonlySet<string> = new Set([
   'reply-lost',
   'last-write-loses',
-  'lease-pause',
-  'lease-pause-fenced',
+  'lease-expires',
+  'lease-expires-fenced',
   'raft-election',
   'raft-figure-8',
   'paxos-duel',
-  'quorum-overlaps',
+  'quorum-majority',
   'isolation-write-skew',
   'commit-in-doubt',
   'kafka-isr-shrinks-and-grows',
-  'rebalance-ring',
+  'rebalance-partitions',
 ]);
 
 /** Returns whether a sample of the diagrams must include this scenario. */

@@ -27,10 +27,13 @@ const PROTOCOLS = readdirSync(join(root, 'samples/own'))
   .filter((name) => name.endsWith('.scenario.yaml'))
   .map(idOf);
 
+/** Study notes link to these scenarios, so their stories and Mermaid texts stay under review. */
+const FORMER_LESSONS = ['lease-pause', 'lease-pause-fenced', 'quorum-overlaps', 'rebalance-ring'];
+
 const gallery = bundledGallery();
 const onPath = gallery.scenarios.filter((each) => isOnPath(each.id)).map(({ id }) => id);
 const scenarios = bundledFiles('.scenario.yaml').filter(
-  (file) => isFlagship(file) || [...onPath, ...OFF_PATH_STORIES].includes(idOf(file.path)),
+  (file) => isFlagship(file) || [...onPath, ...FORMER_LESSONS, ...OFF_PATH_STORIES].includes(idOf(file.path)),
 );
 
 let protocolStories: Story[] | undefined;

@@ -14,7 +14,8 @@ import type { Highlight } from '../../src/trace/highlight';
 import { sentenceOf } from '../../src/trace/lesson';
 import { storyEvents } from '../../src/trace/story/story';
 import { kindOf } from '../../src/trace/trace';
-import { bundledFiles, idOf } from '../bundled';
+import { bundledFiles, idOf, isFlagship } from '../bundled';
+import { catalogueSample } from '../sampling';
 
 const BUNDLED = bundledFiles('.scenario.yaml');
 const REPLY_LOST = BUNDLED.find(({ path }) => idOf(path) === 'reply-lost')!;
@@ -95,7 +96,9 @@ function singleMarks({ events, votes = [], values = [] }: Highlight): Highlight[
   ];
 }
 
-test.for(BUNDLED.filter(({ text }) => /^ +phrase:/m.test(text)))('$path draws each mark of its highlights', (file) => {
+const withHighlights = BUNDLED.filter(({ text }) => /^ +phrase:/m.test(text));
+
+test.for(catalogueSample(withHighlights, isFlagship))('$path draws each mark of its highlights', (file) => {
   const { trace, notes, problems } = run(file.text, file.files);
   expect(problems).toEqual([]);
   const events = storyEvents(
