@@ -8,6 +8,7 @@
 import { checkNodeForTools, ensureDependencies } from './ensure-dependencies.mjs';
 import { join, resolve } from 'node:path';
 import { root, run } from './shell.mjs';
+import { filesIn } from './test/import-graph.mjs';
 
 /** These tests write the JSON tables that the product imports. */
 const TABLE_TESTS = ['test/why/remedy-lists.test.ts', 'test/real/records.test.ts', 'test/notes/book-figures.test.ts'];
@@ -25,7 +26,7 @@ const OFFENDER_TESTS = [
   'test/diagram/defects/lesson-steps.test.ts',
   'test/formats/mermaid-note-length.test.ts',
 ];
-const PAGE_OFFENDER_TESTS = ['test/pages/view/fit.test.ts', 'test/pages/chapter-pages.test.ts'];
+const PAGE_OFFENDER_TESTS = filesIn('test/pages/lessons').filter((path) => path.endsWith('.test.ts'));
 
 checkNodeForTools();
 ensureDependencies();
@@ -65,17 +66,16 @@ function offenderTestAt(path) {
 
 /** A sweep measures all stories instead of a sample, so that the lists are complete. */
 function updateOffenders(files) {
-  if (files.some((file) => PAGE_OFFENDER_TESTS.includes(file))) build();
+  const hasPages = files.some((file) => PAGE_OFFENDER_TESTS.includes(file));
+  if (hasPages) build();
   const args = ['unit', '--project', 'pages', ...files, '--testNamePattern', 'golden list'];
+  // The chapters' tests write the same lists.
+  if (hasPages) args.push('--maxWorkers=1');
   update(args, { UPDATE_GOLDEN: '1', FAULTLINE_SWEEP: '1', GOLDEN_IDS: pattern ?? '' });
 }
 
 function update(args, env) {
   const options = { cwd: root, env: { ...process.env, ...env } };
-  const { status } = run(
-    process.execPath,
-    [vitest, 'run', '--experimental.fsModuleCache', '--project', ...args],
-    options,
-  );
+  const { status } = run(process.execPath, [vitest, 'run', '--project', ...args], options);
   if (status !== 0) process.exitCode = status ?? 1;
 }

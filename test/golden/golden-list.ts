@@ -27,7 +27,7 @@ interface Table {
 }
 
 /**
- * Compares the counts with `offenders/NAME.csv`. Test files run concurrently, so each needs its own list.
+ * Compares the counts with `offenders/NAME.csv`. Test files that share a list must renew it in one worker.
  * `npm run golden` runs the tests that have “golden list” in their title.
  */
 export function expectGoldenList(name: string, measurement: Measurement, advice: string): void {

@@ -13,7 +13,7 @@ import { bundledFiles, bundledGallery } from '../bundled';
 import { memoryEnvironment } from '../player/environment';
 import { bundledRun } from './runs';
 
-/** Controls leave less space than this. test/pages/lesson-stops.test.ts measures each ending at 1280 × 720. */
+/** Controls leave less space than this. test/pages/lessons/stops.ts measures each ending at 1280 × 720. */
 const MAX_ENDING_CHARACTERS = 345;
 const MAX_TRY_CHARACTERS = 80;
 const MAX_SENTENCE_WORDS = 25;

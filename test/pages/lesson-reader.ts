@@ -23,10 +23,12 @@ interface Reading {
   readonly choice: number;
   /** Presses *Back* until the introduction instead. */
   readonly isBackwards?: boolean;
+  /** A function of the page that inspects each screen too. */
+  readonly onScreen?: () => void;
 }
 
 /** Runs in the page. Presses *Next* or the choice until the ending, and returns each screen. */
-export async function readToEnd({ selectors, choice, isBackwards = false }: Reading) {
+export async function readToEnd({ selectors, choice, isBackwards = false, onScreen }: Reading) {
   const all = (selector: string) =>
     [...document.querySelectorAll<HTMLElement>(selector)].filter((each) =>
       each.checkVisibility({ visibilityProperty: true }),
@@ -79,6 +81,7 @@ export async function readToEnd({ selectors, choice, isBackwards = false }: Read
     if (Object.hasOwn(window, 'whenIdle')) await window.whenIdle();
     const isBusy = () => Object.hasOwn(window, 'fakeHost') && window.fakeHost.pending > 0;
     for (let idle = 0; idle < 2; idle = isBusy() ? 0 : idle + 1) await new Promise(requestAnimationFrame);
+    onScreen?.();
     const button = all('.prediction button:enabled')[choice];
     const [step, stepCount] = textOf(selectors.position).match(/\d+/g)!.map(Number);
     screens.push({

@@ -73,7 +73,7 @@ test.each([...PREDICTIONS.keys()])('%s', async (id) => {
   await view.page.getByRole('button', { name: 'Show the whole run' }).waitFor();
   const screens = await view.page.evaluate(readVisit);
 
-  // lesson-stops.test.ts checks the stops of a lesson.
+  // lessons/stops.ts checks the stops of a lesson.
   const steps = [...new Set(screens.map(({ step }) => step))];
   if (run.info.lesson === undefined) expect(steps).toEqual(steps.map((_, k) => k + 1));
   expect(screens.filter(({ text }) => text === '')).toEqual([]);

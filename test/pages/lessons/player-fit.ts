@@ -1,79 +1,43 @@
-// @module-tag slow
-/** Steps through the pages of the exported chapters on two laptops and a phone. */
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { CHAPTERS } from '../../src/notes/course/chapters';
-import { shortNameOf } from '../../src/notes/course/contents';
-import { pathOf } from '../../src/notes/course/paths';
-import { PREDICTIONS } from '../../src/notes/predictions/all';
-import { sharedBrowser } from '../browser';
-import { bundledGallery, root } from '../bundled';
-import { expectGoldenList, isSelected } from '../golden/golden-list';
-import { sampleOf } from '../sampling';
+/** Steps through an exported chapter, and checks that each page fits the screen. */
+import type { Page, ViewportSize } from 'playwright-core';
+import { expect, onTestFinished } from 'vitest';
+import { CHAPTERS } from '../../../src/notes/course/chapters';
+import { shortNameOf } from '../../../src/notes/course/contents';
+import { pathOf } from '../../../src/notes/course/paths';
+import { PREDICTIONS } from '../../../src/notes/predictions/all';
+import { sharedBrowser } from '../../browser';
+import { bundledGallery } from '../../bundled';
+import { expectGoldenList, listedIds } from '../../golden/golden-list';
 
-const SCREENS = [
-  { width: 1366, height: 680 },
-  { width: 1920, height: 950 },
-  { width: 360, height: 740 },
-];
 /** The size of a label in VS Code. */
 const MIN_TEXT_PX = 11;
-const MAX_CHAPTER_BYTES = 3_000_000;
-const TIMEOUT_MS = 600_000;
 
-const folder = mkdtempSync(join(tmpdir(), 'faultline-chapters-'));
-const fileOf = (chapter: string): string => join(folder, `${chapter}.html`);
-const pagesOf = (chapter: string): string[] => pathOf(bundledGallery(), chapter).map(({ id }) => id);
-const chapters = sampleOf([...CHAPTERS.keys()], 1).filter((chapter) => pagesOf(chapter).some(isSelected));
+export const pagesOf = (chapter: string): string[] => pathOf(bundledGallery(), chapter).map(({ id }) => id);
 const idsOf = (list: readonly string[]): string[] => list.flatMap((each) => pagesOf(each).map((id) => `${each}/${id}`));
 
-beforeAll(() => {
-  mkdirSync(join(folder, '.git'));
-  for (const chapter of chapters)
-    execFileSync(process.execPath, [join(root, 'dist', 'cli.js'), 'export', chapter, '--out', fileOf(chapter)], {
-      cwd: folder,
-    });
-}, TIMEOUT_MS);
-afterAll(() => rmSync(folder, { recursive: true }));
-
-test('a chapter has at most 3 MB', () => {
-  expect(chapters.filter((chapter) => statSync(fileOf(chapter)).size > MAX_CHAPTER_BYTES)).toEqual([]);
-});
-
-test.each(SCREENS)(
-  'at $width×$height, each question and its feedback are in view, and a golden list names the endings that scroll',
-  async (viewport) => {
-    const page = await (await sharedBrowser()).newPage({ viewport, reducedMotion: 'reduce' });
-    onTestFinished(() => page.close());
-    const problems: string[] = [];
-    const offenders = new Set<string>();
-    page.on('pageerror', ({ message }) => problems.push(message));
-    for (const chapter of chapters) {
-      await page.goto(`${pathToFileURL(fileOf(chapter)).href}#legend`);
-      await page.getByRole('button', { name: 'Next' }).click();
-      for (const id of pagesOf(chapter)) {
-        expect(new URL(page.url()).hash).toBe(`#${id}/1`);
-        const { isWhole, found } = await readPage(page, id);
-        problems.push(...found.map((problem) => `${chapter}/${id} ${problem}`));
-        if (!isWhole) offenders.add(`${chapter}/${id}`);
-      }
-      expect(await page.locator('.p-rules a').allInnerTexts()).toEqual(pagesOf(chapter).map(shortNameOf));
-    }
-    expect(problems).toEqual([]);
-    if (viewport.width < viewport.height) return;
-    const ids = idsOf([...CHAPTERS.keys()]);
-    const column = `${viewport.width}x${viewport.height}`;
-    const counts = idsOf(chapters).map((id) => ({ id, column, count: Number(offenders.has(id)) }));
-    expectGoldenList('player-ending', { ids, counts }, 'The last step of a page should show its whole diagram.');
-    expect(offenders.size).toBeLessThanOrEqual(ids.length / 10);
-  },
-  TIMEOUT_MS,
-);
+export async function expectPagesToFit(chapter: string, url: string, viewport: ViewportSize): Promise<void> {
+  const page = await (await sharedBrowser()).newPage({ viewport, reducedMotion: 'reduce' });
+  onTestFinished(() => page.close());
+  const problems: string[] = [];
+  const offenders = new Set<string>();
+  page.on('pageerror', ({ message }) => problems.push(message));
+  await page.goto(`${url}#legend`);
+  await page.getByRole('button', { name: 'Next' }).click();
+  for (const id of pagesOf(chapter)) {
+    expect(new URL(page.url()).hash).toBe(`#${id}/1`);
+    const { isWhole, found } = await readPage(page, id);
+    problems.push(...found.map((problem) => `${chapter}/${id} ${problem}`));
+    if (!isWhole) offenders.add(`${chapter}/${id}`);
+  }
+  expect(await page.locator('.p-rules a').allInnerTexts()).toEqual(pagesOf(chapter).map(shortNameOf));
+  expect(problems).toEqual([]);
+  if (viewport.width < viewport.height) return;
+  const ids = idsOf([...CHAPTERS.keys()]);
+  const column = `${viewport.width}x${viewport.height}`;
+  const counts = idsOf([chapter]).map((id) => ({ id, column, count: Number(offenders.has(id)) }));
+  expectGoldenList('player-ending', { ids, counts }, 'The last step of a page should show its whole diagram.');
+  expect(listedIds('player-ending', column).length).toBeLessThanOrEqual(ids.length / 10);
+}
 
 /** Tries the longest feedback and the comparison, and ends on the next page. It runs in the browser to save round trips. */
 function readPage(page: Page, id: string): Promise<{ isWhole: boolean; found: string[] }> {

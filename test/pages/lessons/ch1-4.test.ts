@@ -1,0 +1,4 @@
+// @module-tag slow
+import { testChapter } from './chapter';
+
+testChapter('ch1-4');

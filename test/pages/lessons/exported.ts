@@ -1,0 +1,32 @@
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll } from 'vitest';
+import { sharedBrowser } from '../../browser';
+import { root } from '../../bundled';
+
+/** Exports a chapter or a scenario, with its controls, before the tests of the current suite. */
+export function exportedPlayer(subject: string) {
+  let folder: string;
+  let page: Page;
+  const file = (): string => join(folder, 'player.html');
+  const url = (): string => pathToFileURL(file()).href;
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'faultline-lessons-'));
+    mkdirSync(join(folder, '.git'));
+    execFileSync(process.execPath, [join(root, 'dist', 'cli.js'), 'export', subject, '--out', file()], { cwd: folder });
+    page = await (await sharedBrowser()).newPage({ viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
+  });
+  afterAll(async () => {
+    await page?.close();
+    rmSync(folder, { recursive: true });
+  });
+  async function open(id: string): Promise<Page> {
+    await page.goto(`${url()}#${id}/1`);
+    return page;
+  }
+  return { file, url, open };
+}
