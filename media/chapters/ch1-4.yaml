@@ -119,7 +119,7 @@ scenarios:
       - label: Make the bug rarer
         change: { params: { bugPer10000: 200 } }
         verdict:
-          text: All 15 requests succeed, so the bug is released, and a later request fails. This bug needs a sample of about 150 requests.
+          text: All 15 requests succeed, so the bug is released, and a later request fails. A reliable test needs about 150 requests.
           result: the rarer bug is released
           at: { kind: deliver, type: Failed }
           highlight:
@@ -183,47 +183,43 @@ scenarios:
         - text: A pause for garbage collection.
           right: true
           reason: A pause affects one process, so the other replica is probably fast.
+          run:
+            label: “news” is paused for 1 s
+            change:
+              params: { slowPer10000: 0 }
+              faults: [{ pause: { node: news, at: 15ms, for: 1s } }]
+            verdict:
+              text: The pause stops only “news”, so its replica “maps” responds to the hedged request. The page takes 90 ms.
+              result: the page doesn’t wait for the pause
+              at: { kind: return }
+              highlight:
+                phrase: its replica “maps” responds to the hedged request
+                events:
+                  - { kind: deliver, type: Part, node: maps, nth: 2 }
+                  - { kind: deliver, type: PartDone, from: maps, nth: 2 }
+            expect: [{ event: { kind: deliver, type: PartDone, from: news, ignored: already stored } }]
         - text: A peak in the total traffic.
           reason: All replicas then have long queues, and hedged requests add to their load.
         - text: A query that reads many rows.
           reason: The same query is slow on every replica.
-          run:
-            label: The query is slow on every backend
-            change: { params: { slowPer10000: 10000 } }
-            verdict:
-              text: The query is slow on every replica, so the hedged requests only double the load. The page takes 1.04 s.
-              result: hedging saves no time
-              at: { kind: return }
-              highlight:
-                phrase: the hedged requests
-                events:
-                  - { kind: deliver, type: Part, nth: 101 }
-                  - { kind: deliver, type: Part, nth: 102 }
-                  - { kind: deliver, type: Part, nth: 200 }
-            expect:
-              - { event: { kind: send, type: Part, count: 200 } }
-              - { event: { kind: timer, name: slow part, count: 200 } }
       highlight:
         - { kind: deliver, type: Part, nth: 101 }
         - { kind: deliver, type: PartDone, nth: 100 }
     rule: Hedging reduces tail latency if replicas are slow independently of each other.
     practice: hedge only requests that are safe to repeat, and wait for about the p95 first.
     cost: This adds about 5% more requests. During an overload it adds many more, so limit their rate.
-    try: How many extra requests does an earlier hedge cost?
+    try: Does hedging help if the replica “maps” is slow too?
     buttons:
-      - label: Hedge after 20 ms
-        change: { params: { hedgeAfter: 20ms } }
+      - label: Pause “maps”
+        change: { also: { faults: [{ pause: { node: maps, at: 55ms, for: 1s } }] } }
         verdict:
-          text: No response has arrived after 20 ms, so the frontend repeats all 100 requests. That doubles the load, and saves only 20 ms.
-          result: 100 extra requests save 20 ms
+          text: The hedged request waits at the paused replica, so the slow “news” responds first. The page takes 1.04 s again.
+          result: hedging saves no time
           at: { kind: return }
           highlight:
-            phrase: the frontend repeats all 100 requests
-            events:
-              - { kind: deliver, type: Part, nth: 101 }
-              - { kind: deliver, type: Part, nth: 102 }
-              - { kind: deliver, type: Part, nth: 200 }
-        expect: [{ event: { kind: send, type: Part, count: 200 } }, { event: { kind: return, status: ok } }]
+            phrase: The hedged request waits at the paused replica
+            values: [{ at: { kind: pause }, text: paused }]
+        expect: [{ event: { kind: deliver, type: PartDone, from: maps, ignored: already stored } }]
 
   rolling-upgrade-loses-field:
     name: Rolling upgrade

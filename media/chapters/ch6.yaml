@@ -108,7 +108,7 @@ scenarios:
     rule: With a shared disk, any machine can serve any key. The storage and the locks between the machines limit scaling.
     practice: use shared storage to add CPUs or to replace a crashed machine without copying data.
     cost: The storage needs its own redundancy, because all machines depend on it.
-    try: Which reads succeed if a machine crashes? And if the disk crashes?
+    try: Which reads succeed if one machine crashes?
     buttons:
       - label: Crash machine-1
         change: { also: { faults: [{ crash: { node: machine-1, at: 15ms } }] } }
@@ -120,16 +120,6 @@ scenarios:
             phrase: web retries there
             events: [{ kind: deliver, type: Get, node: machine-2, nth: 2 }]
         expect: [{ event: { kind: return, status: ok, count: 2 } }]
-      - label: Crash the disk
-        change: { also: { faults: [{ crash: { node: disk, at: 15ms } }] } }
-        verdict:
-          text: Both machines depend on one disk, so its crash makes both reads time out, even after a retry.
-          result: both reads time out
-          at: { kind: return, nth: 2 }
-          highlight:
-            phrase: its crash
-            values: [{ at: { kind: crash }, text: crashed }]
-        expect: [{ event: { kind: return, count: 2 } }, { event: { kind: return, status: ok, count: 0 } }]
     keyPoints:
       - shared disk, разделяем диск, общ диск
       - several machines, multiple machines, contention, array, нескольк машин, конкуренц, массив
@@ -187,6 +177,21 @@ scenarios:
     practice: hash the key, or start it with a field that isn’t sequential, such as the sensor name.
     cost: A query for one hour must then read every shard, or one range per sensor.
     try: Turn on hash partitioning, and compare the queues.
+    outcomes:
+      - when: { Hash partitioning: on }
+        verdict:
+          text: The hash spreads consecutive keys over the shards, so no shard is a hot spot.
+          result: no write waits
+          at: { kind: deliver, type: Put, nth: 4 }
+          highlight:
+            phrase: The hash spreads consecutive keys
+            events:
+              - { kind: deliver, type: Put, nth: 1 }
+              - { kind: deliver, type: Put, nth: 2 }
+              - { kind: deliver, type: Put, nth: 3 }
+              - { kind: deliver, type: Put, nth: 4 }
+            figure: [{ panel: 2, text: "08:", result: true }]
+        expect: [{ holds: no-hot-shard }, { atEnd: { node: shard-2, state: { served: 1 } } }]
     keyPoints:
       - hot spot, hotspot, горяч
       - $TIMESTAMP, sequential, today, последовательн, по дат, по времен, сегодн, монотонн
@@ -212,6 +217,20 @@ scenarios:
     practice: hash keys that you read one at a time, such as order IDs. MongoDB calls this hashed sharding.
     cost: Adjacent keys are no longer stored together.
     try: Turn hash partitioning off, and compare the queues.
+    outcomes:
+      - when: { Hash partitioning: off }
+        verdict:
+          text: Consecutive keys are in the same range, so all writes queue at one shard.
+          result: shard-2 is a hot spot
+          highlight:
+            phrase: Consecutive keys are in the same range
+            events:
+              - { kind: deliver, type: Put, nth: 1 }
+              - { kind: deliver, type: Put, nth: 2 }
+              - { kind: deliver, type: Put, nth: 3 }
+              - { kind: deliver, type: Put, nth: 4 }
+            figure: [{ panel: 2, text: shard-2 }, { panel: 1, text: "08:", result: true }]
+        expect: [{ violated: no-hot-shard }, { atEnd: { node: shard-2, state: { served: 4 } } }]
     keyPoints:
       - hash function, hash partition, хеш, хэш, hash of key
       - uniform, evenly, fairly, равномерн, random, skew, hot spot, асимметр, перекос, горяч, ровн
@@ -478,41 +497,29 @@ scenarios:
         - text: About 91%.
           right: true
           reason: A key stays only if both remainders are equal. That is true for 1 key in 11.
-          run:
-            label: Grow from 10 to 11 nodes
-            change:
-              params: { members: 10 }
-              nodes: { node: 11 }
-              workload: [{ at: 0ms, client: planner, op: resize, args: { nodes: 11 } }]
-            verdict:
-              text: Only 1 hash in 11 has the same remainder for 10 and for 11 nodes, so 91% of the keys move.
-              result: 91% of keys move
-              highlight:
-                phrase: 91% of the keys move
-                events: [{ kind: return }]
-                figure: [{ panel: 2, text: moved }, { panel: 2, text: moved, result: true }]
-            expect: [{ violated: moves-little }, { event: { kind: return, result: 90.8 % moved } }]
     rule: With hash mod N, adding one node moves most keys. The larger the cluster, the larger the share that moves.
     practice: don’t compute a key’s node from the number of nodes. Assign keys to fixed partitions, and partitions to nodes.
     cost: You must then store that assignment.
-    try: Do more keys move if the cluster doubles, from 3 to 6 nodes?
+    try: If node-3 leaves instead, do only its keys move?
     buttons:
-      - label: Grow to 6 nodes
-        change:
-          nodes: { node: 6 }
-          workload: [{ at: 0ms, client: planner, op: resize, args: { nodes: 6 } }]
+      - label: Remove node-3
+        change: { workload: [{ at: 0ms, client: planner, op: resize, args: { nodes: 2 } }] }
         verdict:
-          text: 6 is a multiple of 3, so keys move only to the new nodes. This time, 50% of the keys move instead of 75%.
-          result: 50% of keys move
+          text: N changes from 3 to 2, so keys also move between node-1 and node-2. 66% of the keys move, although node-3 had only a third.
+          result: 66% of keys move
           at: { kind: return }
           highlight:
-            phrase: keys move only to the new nodes
-            events:
-              - { kind: deliver, type: Keys, nth: 1 }
-              - { kind: deliver, type: Keys, nth: 2 }
-              - { kind: deliver, type: Keys, nth: 3 }
-            figure: [{ panel: 2, text: moved }, { panel: 2, text: moved, result: true }]
-        expect: [{ holds: moves-little }, { event: { kind: return, result: 49.7 % moved } }]
+            phrase: keys also move between node-1 and node-2
+            events: [{ kind: deliver, type: Keys, from: node-1 }, { kind: deliver, type: Keys, from: node-2 }]
+            figure:
+              - { panel: 2, text: "3" }
+              - { panel: 2, text: "4" }
+              - { panel: 2, text: "9" }
+              - { panel: 2, text: "10" }
+              - { panel: 2, text: moved, result: true }
+        expect:
+          - { event: { kind: return, result: 66.2 % moved } }
+          - { event: { kind: deliver, type: Keys, from: node-1, to: node-2 } }
     keyPoints:
       - mod n, modulo, % n, по модулю, остат делен
       - move, moving, перемещ, перенос, перенес, переезж, перераспредел
@@ -540,7 +547,7 @@ scenarios:
       - label: Use 6 partitions
         change: { params: { partitions: 6 } }
         verdict:
-          text: Only whole partitions move, so node-1 and node-2 keep two each. They store twice as many keys as node-3 and node-4.
+          text: Only whole partitions move, so node-1 and node-2 keep two each. They store about twice as many keys as node-3 and node-4.
           result: the shares are unequal
           at: { kind: deliver, type: Keys }
           highlight:

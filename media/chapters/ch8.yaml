@@ -41,11 +41,11 @@ scenarios:
     outcomes:
       - when: { Timeout: 20ms..40ms, Idempotency key: off }
         verdict:
-          text: The reply is lost and alice retries, so she is charged twice. Her retry times out before its reply arrives.
+          text: alice retries before any reply can arrive, so she is charged twice. Her retry times out too.
           result: alice is charged twice
           highlight:
-            phrase: The reply is lost and alice retries
-            events: [{ kind: lose, type: Reply }, { kind: deliver, node: shop, nth: 2 }]
+            phrase: alice retries before any reply can arrive
+            events: [{ kind: deliver, node: shop, nth: 2 }]
         expect:
           - { violated: charged-at-most-once }
           - { event: { kind: deliver, node: alice, ignored: no longer waiting } }
@@ -63,7 +63,7 @@ scenarios:
         expect: [{ violated: charged-at-most-once }, { event: { kind: return, status: ok } }]
       - when: { Timeout: 20ms, Idempotency key: on }
         verdict:
-          text: The shop recognizes the key, so alice is charged only once. But her retry times out before its reply arrives.
+          text: The shop recognizes the key, so alice is charged only once. But both of her attempts time out.
           result: alice is charged only once
           at: { kind: deliver, node: shop, ignored: already seen }
           highlight:
@@ -213,11 +213,11 @@ scenarios:
             label: A queue limit of one job
             change: { params: { queueLimit: 1 } }
             verdict:
-              text: node-1 rejects e-mail 3, so node-2 gets only one extra job, and its heartbeat is on time. node-1 is still falsely suspected.
+              text: The limit rejects e-mail 3, so node-2 has less work, and its heartbeat is on time. Only the slow node-1 is still falsely suspected.
               result: only node-1 is suspected
               at: { kind: violation, name: strong-accuracy }
               highlight:
-                phrase: node-1 rejects e-mail 3
+                phrase: The limit rejects e-mail 3
                 events: [{ kind: deliver, type: Refused }, { kind: deliver, type: Heartbeat, from: node-2, nth: 2 }]
             expect:
               - { holds: some-node-left }
@@ -276,6 +276,16 @@ scenarios:
     practice: retry only idempotent requests, and limit the attempts. Wait for a random time before each retry, and double the maximum wait each time (*exponential backoff*).
     cost: A request that needs a retry then takes longer.
     try: Turn on backoff, and watch the queue.
+    outcomes:
+      - when: { Backoff: on }
+        verdict:
+          text: The clients wait before they retry, so the queue drains and both searches succeed.
+          result: both searches succeed
+          at: { kind: return, nth: 2 }
+          highlight:
+            phrase: The clients wait before they retry
+            events: [{ kind: timer, name: backoff, node: alice }, { kind: timer, name: backoff, node: bob }]
+        expect: [{ holds: no-retry-storm }, { event: { kind: return, status: ok, count: 2 } }]
     keyPoints:
       - retry storm, retrying, retries, повтор, ретра
       - overload, перегруз
@@ -346,9 +356,9 @@ scenarios:
         hint: Or drag the end of its arrow.
         change: { also: { faults: [{ delay: { type: Frame, from: alice, to: bob, nth: 3, by: 50ms } }] } }
         verdict:
-          text: Frame 3 arrives after its time to play, so bob discards it. In this call, a late frame causes the same gap as a lost frame.
-          result: frames 2 and 3 are never played
-          at: { kind: violation }
+          text: Frame 3 arrives after its time to play, so bob discards it. A late frame leaves a gap, like a lost frame.
+          result: frame 3 is too late to play
+          at: { kind: deliver, type: Frame, nth: 2 }
           highlight:
             phrase: Frame 3 arrives after its time to play
             events: [{ kind: deliver, type: Frame, nth: 2 }]
@@ -498,10 +508,10 @@ scenarios:
           result: the later write is kept
           at: { kind: deliver, type: Replicate, node: node-1 }
           highlight:
-            phrase: The skew is less than the 10 ms between the writes
-            values:
-              - { at: { kind: clock, node: node-1 }, text: clock }
-              - { at: { kind: clock, node: node-2 }, text: clock }
+            phrase: bob’s write has the higher timestamp
+            events:
+              - { kind: deliver, type: Replicate, node: node-2 }
+              - { kind: deliver, type: Replicate, node: node-1 }
         expect: [{ holds: later-write-survives }, { holds: converged }]
       - when: { Clock of node-1 is ahead by: 10ms, Version vectors: off }
         verdict:
@@ -552,19 +562,16 @@ scenarios:
         - text: A was written before B.
           reason: Counters don’t measure time. A node that has received little can write late with a low counter.
           run:
-            label: carol receives no post
-            change: { also: { faults: [{ lose: { type: Post, to: carol } }] } }
+            label: The posts reach carol late
+            change: { also: { faults: [{ delay: { type: Post, to: carol, by: 40ms } }] } }
             verdict:
-              text: carol has received no post, so “sushi” gets the timestamp 1. It is written after “yes!”, which has the timestamp 3.
+              text: carol has received no post yet, so “sushi” gets the timestamp 1. The earlier post “yes!” has the higher timestamp 3.
               result: written last, with the timestamp 1
               at: { kind: send, node: carol, nth: 1 }
               highlight:
-                phrase: carol has received no post
-                events: [{ kind: lose, nth: 1 }, { kind: lose, nth: 2 }]
-            expect:
-              - { holds: cause-first }
-              - { event: { kind: deliver, node: carol, count: 0 } }
-              - { atEnd: { node: carol, state: { clock: { count: 1 } } } }
+                phrase: carol has received no post yet
+                events: [{ kind: deliver, node: carol, nth: 1 }, { kind: deliver, node: carol, nth: 2 }]
+            expect: [{ holds: cause-first }, { event: { kind: state, node: carol, set: { clock: { count: 1 } } } }]
         - text: A is not a reply to B.
           right: true
           reason: A reply always has a higher timestamp than its cause. But unrelated posts get an order too.
@@ -577,11 +584,11 @@ scenarios:
     outcomes:
       - when: { Vector clock: on }
         verdict:
-          text: “pizza” has the higher counter for alice, and “sushi” for carol. So their vectors show that the two posts are concurrent.
+          text: In the vectors, alice’s counter is higher for “pizza”, and carol’s is higher for “sushi”. So these posts are concurrent.
           result: “pizza” and “sushi” are concurrent
           at: { kind: deliver, node: carol, nth: 3 }
           highlight:
-            phrase: their vectors
+            phrase: the vectors
             events: [{ kind: deliver, node: carol, nth: 3 }, { kind: deliver, node: alice, nth: 2 }]
         expect: [{ holds: cause-first }, { holds: order-means-cause }]
     keyPoints:
@@ -828,7 +835,7 @@ scenarios:
     cost: Each decision takes a round trip, and a minority can decide nothing.
     try: Can s4 still win if two servers are down? And three?
     buttons:
-      - label: Crash two
+      - label: Crash s1 and s2
         change:
           also:
             faults:
@@ -842,7 +849,7 @@ scenarios:
             phrase: three of five votes are still a majority
             votes: [{ at: { kind: quorum, reached: true }, voters: [s3, s4, s5] }]
         expect: [{ atEnd: { node: s4, role: leader } }, { event: { kind: vote, count: 3 } }]
-      - label: Crash three
+      - label: Crash s1, s2 and s3
         change:
           also:
             faults:
@@ -890,6 +897,18 @@ scenarios:
     rule: If a quorum declares a node dead, that node must step down, even if it is running.
     practice: let a quorum confirm each write too, because the old primary may never receive the decision.
     cost: A healthy node that can’t reach a quorum can’t serve its clients.
+    try: Can node-2 declare node-1 dead without node-3?
+    buttons:
+      - label: Crash node-3
+        change: { also: { faults: [{ crash: { node: node-3, at: 1s } }] } }
+        verdict:
+          text: node-3 is down, so only node-2 suspects node-1. One of three nodes is not a quorum, so node-1 remains the primary.
+          result: one suspicion decides nothing
+          at: { kind: timer, node: node-2, name: silence }
+          highlight:
+            phrase: node-3 is down
+            values: [{ at: { kind: crash }, text: crashed }]
+        expect: [{ event: { kind: decide, count: 0 } }, { atEnd: { node: node-1, role: primary } }]
     keyPoints:
       - step down, declar dead, объяв мертв, призна мертв, объяв неработ, own judg, собственн сужден
       - $MAJORITY
@@ -910,49 +929,50 @@ scenarios:
           reason: Ada would have one message and Ben two, so neither would attack.
           run:
             controls: { Messages that Ada needs: 2, Lost message: 4 }
-            expect: [{ event: { kind: decide, name: stay, count: 2 } }]
+            expect: [{ event: { kind: state, set: { decision: stay }, count: 2 } }]
         - text: Message 5.
           right: true
           reason: Ada would attack without Ben. A new plan only moves the risk to the last message that it needs.
           run:
             controls: { Messages that Ada needs: 2, Lost message: 5 }
-            expect: [{ violated: never-alone }, { event: { kind: decide, node: Ada, name: attack } }]
+            expect: [{ violated: never-alone }, { atEnd: { node: Ada, state: { decision: attack } } }]
     rule: If messages can be lost, no protocol guarantees that two nodes act together.
     practice: let one node decide, and retry an idempotent request until the other node confirms it. Wait longer after each attempt (*backoff*).
     cost: The two nodes disagree until a retry arrives, which can take any time.
-    try: Can you find a plan for Ada that is safe for every lost message?
+    try: Let Ada need fewer messages. Is every loss safe then?
     outcomes:
       - when:
           - { Messages that Ada needs: 1, Lost message: 1..2 }
           - { Messages that Ada needs: 2, Lost message: 1..4 }
           - { Messages that Ada needs: 3, Lost message: 1..5 }
         verdict:
-          text: The loss stops the exchange before either general has enough messages, so neither attacks this time.
+          text: A message is lost before either general has received enough messages, so neither attacks this time.
           result: neither general attacks
           at: { kind: decide, node: Ben }
           highlight:
-            phrase: The loss
+            phrase: A message is lost
             events: [{ kind: lose }]
-        expect: [{ holds: never-alone }, { event: { kind: decide, name: stay, count: 2 } }]
+        expect: [{ holds: never-alone }, { event: { kind: state, set: { decision: stay }, count: 2 } }]
       - when:
           - { Messages that Ada needs: 1, Lost message: 3..5 }
           - { Messages that Ada needs: 2, Lost message: 5 }
         verdict:
-          text: The loss stops the exchange when Ada has enough messages and Ben doesn’t, so Ada attacks alone.
+          text: Ada has enough messages, but a message is lost before Ben has three. So Ada attacks alone.
           result: Ada attacks alone
+          at: { kind: decide, node: Ada }
           highlight:
-            phrase: The loss
+            phrase: a message is lost
             events: [{ kind: lose }]
-        expect: [{ violated: never-alone }, { event: { kind: decide, node: Ada, name: attack } }]
+        expect: [{ violated: never-alone }, { atEnd: { node: Ada, state: { decision: attack } } }]
       - when: { Messages that Ada needs: 1..2, Lost message: 6 }
         verdict:
-          text: Ada no longer needs message 6, so both attack this time. But if message 5 is lost, she attacks alone.
+          text: Ada no longer needs message 6, so both attack this time.
           result: both generals attack
           at: { kind: decide, node: Ben }
           highlight:
             phrase: message 6
             events: [{ kind: lose }]
-        expect: [{ holds: never-alone }, { event: { kind: decide, name: attack, count: 2 } }]
+        expect: [{ holds: never-alone }, { event: { kind: state, set: { decision: attack }, count: 2 } }]
 
   generals-three-lieutenant-lies:
     name: Byzantine generals
@@ -979,7 +999,10 @@ scenarios:
                 events:
                   - { kind: deliver, node: lieutenant-1, from: general }
                   - { kind: deliver, node: lieutenant-1, from: lieutenant-3 }
-            expect: [{ holds: ic1 }, { holds: ic2 }, { event: { kind: decide, node: lieutenant-1, name: attack } }]
+            expect:
+              - { holds: ic1 }
+              - { holds: ic2 }
+              - { atEnd: { node: lieutenant-1, state: { decision: attack } } }
         - text: Five.
           reason: Five work, but four already give each lieutenant three values to compare.
     rule: A *Byzantine fault-tolerant* system stays correct while some nodes lie. Over two thirds must be honest, unless messages are signed and their delay is bounded.
@@ -989,13 +1012,13 @@ scenarios:
     outcomes:
       - when: { Signed messages: on }
         verdict:
-          text: The traitor can’t forge the general’s signature on “retreat”. So lieutenant-1 has only the signed “attack”, and obeys it.
+          text: The traitor can’t forge the general’s signature on “retreat”, so it sends nothing. lieutenant-1 obeys the signed “attack”.
           result: obeys the loyal general
           at: { kind: decide, node: lieutenant-1 }
           highlight:
             phrase: the signed “attack”
             events: [{ kind: deliver, node: lieutenant-1, nth: 1 }]
-        expect: [{ holds: ic2 }, { event: { kind: decide, node: lieutenant-1, name: attack } }]
+        expect: [{ holds: ic2 }, { atEnd: { node: lieutenant-1, state: { decision: attack } } }]
     keyPoints:
       - byzantine generals, византийск генерал
       - traitor, lie, lying, untrust, предател, лгать, врать, недовер, treacher

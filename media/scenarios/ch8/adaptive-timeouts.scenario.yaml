@@ -47,7 +47,7 @@ panels:
       - { label: "False suspicions: φ", at: { kind: violation, name: phi-accurate } }
       - { label: The server crashes, at: { kind: crash } }
       - { label: Fixed detects the crash, at: { kind: timer, name: fixed, nth: 4 } }
-      - { label: φ detects the crash, at: { kind: timer, name: phi } }
+      - { label: φ suspects the server, at: { kind: timer, name: phi } }
 notes:
   - at: { kind: state, name: "rtoUs, rttvarUs, answeredUs, intervalsUs, waiting", nth: 1 }
     see: ch8/timeouts#tcp-retransmission-timeout
