@@ -3,12 +3,13 @@ import type { EventRule } from '../trace/match';
 import type { ControlsGesture, StoredGesture } from './edit/gesture';
 import type { HighlightRules } from './run/highlight';
 
-/** The run of a task's button or of a choice: a gesture on the unchanged lesson, or the id of a bundled scenario. */
-export type Experiment = {
+/** The run of a task's button or of a choice: a gesture on the unchanged lesson. */
+export interface Experiment {
   readonly label: string;
   /** Describes how to make the same change by hand in the editor. */
   readonly hint?: string;
-} & ({ readonly gesture: ControlsGesture | StoredGesture } | { readonly scenario: string });
+  readonly gesture: ControlsGesture | StoredGesture;
+}
 
 export interface LessonExperiments {
   readonly buttons: readonly Experiment[];

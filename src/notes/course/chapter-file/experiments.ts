@@ -85,16 +85,14 @@ function compileOutcome(compilation: Compilation, lesson: Draft, entry: OutcomeE
 }
 
 function compileExperiment(compilation: Compilation, lesson: Draft, entry: ExperimentEntry): Experiment {
-  const { hint, scenario, expect } = entry;
+  const { hint, expect } = entry;
   const experiment = { ...actionOf(compilation, lesson, entry), ...(hint !== undefined && { hint }) };
-  const base = scenario === undefined ? lesson : compilation.catalogue.open(scenario);
-  compilation.expectations.set(experiment, variantOf(base, { ...entry.change, expect }).scenario.expect);
+  compilation.expectations.set(experiment, variantOf(lesson, { ...entry.change, expect }).scenario.expect);
   return experiment;
 }
 
 function actionOf(compilation: Compilation, lesson: Draft, entry: ExperimentEntry): Experiment {
-  const { label, scenario, change } = entry;
-  if (scenario !== undefined) return { label: label ?? compilation.catalogue.open(scenario).scenario.title, scenario };
+  const { label, change } = entry;
   if (change === undefined) {
     const { controls = [] } = lesson.scenario;
     const positions = positionsAt(controls, entry.controls!);

@@ -84,10 +84,9 @@ const experiment = record(
     hint: optional(prose, 'How to make the change by hand in the editor.'),
     controls: optional(plainObject, 'A value by the label of a control.'),
     change: optional(change, 'The keys of a file that extends the lesson.'),
-    scenario: optional(prose, 'Another bundled scenario.'),
     ...wordsFields,
   },
-  { exactlyOne: ['controls', 'change', 'scenario'], check: (_, context) => checkExperiment(context) },
+  { exactlyOne: ['controls', 'change'], check: (_, context) => checkExperiment(context) },
 );
 export type ExperimentEntry = ValueOf<typeof experiment>;
 
