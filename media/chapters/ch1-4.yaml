@@ -197,7 +197,7 @@ scenarios:
                 events:
                   - { kind: deliver, type: Part, node: maps, nth: 2 }
                   - { kind: deliver, type: PartDone, from: maps, nth: 2 }
-            expect: [{ event: { kind: deliver, type: PartDone, from: news, ignored: already stored } }]
+            expect: [{ event: { kind: deliver, type: PartDone, from: news, ignored: has that part already } }]
         - text: A peak in the total traffic.
           reason: All replicas then have long queues, and hedged requests add to their load.
         - text: A query that reads many rows.
@@ -211,6 +211,7 @@ scenarios:
     try: Does hedging help if the replica “maps” is slow too?
     buttons:
       - label: Pause “maps”
+        hint: Or right-click a lane to pause its node.
         change: { also: { faults: [{ pause: { node: maps, at: 55ms, for: 1s } }] } }
         verdict:
           text: The hedged request waits at the paused replica, so the slow “news” responds first. The page takes 1.04 s again.
@@ -219,7 +220,8 @@ scenarios:
           highlight:
             phrase: The hedged request waits at the paused replica
             values: [{ at: { kind: pause }, text: paused }]
-        expect: [{ event: { kind: deliver, type: PartDone, from: maps, ignored: already stored } }]
+          neutral: true
+        expect: [{ event: { kind: deliver, type: PartDone, from: maps, ignored: has that part already } }]
 
   rolling-upgrade-loses-field:
     name: Rolling upgrade

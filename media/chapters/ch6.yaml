@@ -58,6 +58,7 @@ scenarios:
     try: Which reads succeed if the machine crashes?
     buttons:
       - label: Crash machine-1
+        hint: Or right-click a lane to crash its node.
         change: { also: { faults: [{ crash: { node: machine-1, at: 15ms } }] } }
         verdict:
           text: All CPUs and the disk are in one machine, so its crash makes both reads time out.
@@ -111,6 +112,7 @@ scenarios:
     try: Which reads succeed if one machine crashes?
     buttons:
       - label: Crash machine-1
+        hint: Or right-click a lane to crash its node.
         change: { also: { faults: [{ crash: { node: machine-1, at: 15ms } }] } }
         verdict:
           text: machine-2 can read every key from the shared disk. So web retries there after a timeout, and both reads succeed.
@@ -145,6 +147,7 @@ scenarios:
     try: Which reads succeed if one machine crashes?
     buttons:
       - label: Crash machine-1
+        hint: Or right-click a lane to crash its node.
         change: { also: { faults: [{ crash: { node: machine-1, at: 15ms } }] } }
         verdict:
           text: machine-1 crashes with the only copy of “ben”, so that read times out. machine-2 still serves “anna”.
@@ -268,6 +271,7 @@ scenarios:
     try: Can the scan finish if one of the four shards is down?
     buttons:
       - label: Crash shard-4
+        hint: Or right-click a lane to crash its node.
         change: { also: { faults: [{ crash: { node: shard-4, at: 5ms } }] } }
         verdict:
           text: The scan needs a response from every shard. shard-4 is down, so the whole scan times out.
@@ -412,6 +416,7 @@ scenarios:
     try: shard-1 has no soup recipe. Does the query succeed without it?
     buttons:
       - label: Crash shard-1
+        hint: Or right-click a lane to crash its node.
         change: { also: { faults: [{ crash: { node: shard-1, at: 12ms } }] } }
         verdict:
           text: alice can’t know that the crashed shard-1 has no match. So she waits for its response, and her query times out.
@@ -505,7 +510,7 @@ scenarios:
       - label: Remove node-3
         change: { workload: [{ at: 0ms, client: planner, op: resize, args: { nodes: 2 } }] }
         verdict:
-          text: N changes from 3 to 2, so keys also move between node-1 and node-2. 66% of the keys move, although node-3 had only a third.
+          text: N changes from 3 to 2, so keys also move between node-1 and node-2. In total, 66% move, although node-3 had only a third.
           result: 66% of keys move
           at: { kind: return }
           highlight:
@@ -554,6 +559,7 @@ scenarios:
             phrase: Only whole partitions move
             events: [{ kind: deliver, type: Keys }]
             figure: [{ panel: 2, text: moved }, { panel: 3, row: node-4, result: true }]
+          neutral: true
         expect:
           - { atEnd: { node: node-3, state: { keys: 1987 } } }
           - { atEnd: { node: node-4, state: { keys: 2037 } } }

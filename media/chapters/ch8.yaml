@@ -169,11 +169,11 @@ scenarios:
         expect: [{ violated: sent-once }, { violated: strong-accuracy }]
       - when: { Timeout: 2.3s..5s }
         verdict:
-          text: The late heartbeat of node-1 arrives before the timeout, so ann gets only one e-mail this time.
+          text: The late heartbeat arrives before the timeout, so node-1 keeps its job, and ann gets one e-mail this time.
           result: ann gets one e-mail
           at: { kind: deliver, type: Email }
           highlight:
-            phrase: The late heartbeat of node-1 arrives before the timeout
+            phrase: The late heartbeat arrives before the timeout
             events: [{ kind: deliver, type: Heartbeat, from: node-1, nth: 2 }]
         expect: [{ holds: strong-accuracy }, { event: { kind: deliver, type: Email, count: 1 } }]
     keyPoints:
@@ -567,7 +567,7 @@ scenarios:
             verdict:
               text: carol has received no post yet, so “sushi” gets the timestamp 1. The earlier post “yes!” has the higher timestamp 3.
               result: written last, with the timestamp 1
-              at: { kind: send, node: carol, nth: 1 }
+              at: { kind: deliver, node: alice, from: carol }
               highlight:
                 phrase: carol has received no post yet
                 events: [{ kind: deliver, node: carol, nth: 1 }, { kind: deliver, node: carol, nth: 2 }]
@@ -836,6 +836,7 @@ scenarios:
     try: Can s4 still win if two servers are down? And three?
     buttons:
       - label: Crash s1 and s2
+        hint: Or right-click a lane to crash its node.
         change:
           also:
             faults:
