@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { withoutMarkup } from '../../src/base/inline-markup';
 import { shortNameOf } from '../../src/notes/course/contents';
-import { LESSONS } from '../../src/notes/course/lessons';
+import { LESSONS, experimentsOf } from '../../src/notes/course/lessons';
 import { isOnPath } from '../../src/notes/course/paths';
 import { buildDeck } from '../../src/player/build-deck';
 import { openRun } from '../../src/player/run/open-run';
@@ -69,13 +69,14 @@ describe.each(written)('%s', (id, lesson) => {
     expect(texts.map(withoutMarkup)).toEqual(texts);
   });
 
-  test('its ending fits, and says what to try if there are controls', () => {
+  test('its ending fits, and says what to try if there are controls or buttons', () => {
     expect(withoutMarkup(rule + practice + cost).length).toBeLessThanOrEqual(MAX_ENDING_CHARACTERS);
     expect(practice, '`practice` continues the words “In practice,”').toMatch(/^[a-z]/);
     expect(prompt.length).toBeLessThanOrEqual(MAX_TRY_CHARACTERS);
     expect(prompt, '“Then” after a question reads as “if so”').not.toMatch(/\? Then\b/);
     const { controls = [] } = bundledRun(id).scenario;
-    expect(prompt !== '', 'A lesson has `try` exactly if its scenario has controls').toBe(controls.length > 0);
+    const hasTask = controls.length > 0 || experimentsOf(id).buttons.length > 0;
+    expect(prompt !== '', 'A lesson has `try` exactly if it has controls or buttons').toBe(hasTask);
   });
 
   test('each section that it cites starts with a short paragraph that stands alone', () => {

@@ -26,8 +26,8 @@ function boxes(): Promise<number[][]> {
 }
 
 test.for([
-  ['last-write-loses', [10, 0], 'light', 924, 595, /^Outcome: In this run, no write is discarded.*may still fail/],
-  ['lease-expires', [14, 1], 'dark', 1564, 955, /^Remedy: The storage has seen a higher token/],
+  ['last-write-loses', [10, 0], 'light', 924, 595, /^Outcome: Both writes get the timestamp.*kept this time/],
+  ['lease-expires', [14, 1], 'dark', 1564, 955, /^Remedy: The storage has seen token.2/],
   ['reply-lost', [0, 0], 'high-contrast', 462, 595, /^Failure: .*is charged.*times out/],
 ] as const)('%s at %j, %s, %i px', async ([id, positions, theme, width, height, name]) => {
   const [hosted, original] = [await withExperiments(id), await openBundled(id)];

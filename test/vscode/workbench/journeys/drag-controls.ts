@@ -23,14 +23,14 @@ export async function dragSlider(workbench: Workbench): Promise<void> {
   await slider.hover();
   await mouse.down();
   await mouse.move(box.x + box.width - 1, box.y + 9, { steps: 5 });
-  await expect.poll(() => changeBanner(view)).toMatch(/ahead by 50.ms[^]*discards the later write.*52.ms/);
+  await expect.poll(() => changeBanner(view)).toMatch(/ahead by 50.ms[^]*lower timestamp and is discarded/);
   await mouse.move(box.x + 1, box.y + 9, { steps: 5 });
   await view
     .locator('.banner.change')
     .getByText(/ahead by 0.ms/)
     .waitFor();
-  await expect.poll(() => changeBanner(view)).toContain('Another run may still fail');
-  expect(await changeBanner(view)).not.toContain('discards the later write');
+  await expect.poll(() => changeBanner(view)).toContain('is kept this time');
+  expect(await changeBanner(view)).not.toContain('is discarded');
   expect([await slider.boundingBox(), await laneXs()]).toEqual([box, xs]);
   await mouse.up();
   await view.locator('.side:not(.previewing)').waitFor();
@@ -44,7 +44,7 @@ export async function dragSlider(workbench: Workbench): Promise<void> {
   await keyboard.press('ArrowLeft');
   await expect
     .poll(() => changeBanner(view))
-    .toMatch(/^What-if: Clock of node-1 is ahead by 18.ms\.[^]*20.ms by node-1/);
+    .toMatch(/^What-if: Clock of node-1 is ahead by 18.ms\.[^]*The skew exceeds/);
 
   await view.getByRole('button', { name: 'Compare', exact: true }).click();
   await workbench.webview(PAIR);
