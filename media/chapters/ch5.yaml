@@ -37,6 +37,65 @@ scenarios:
     practice: add a synchronous follower for data such as payments, and promote only that follower.
     cost: Writes then block while it is down, and take one more round trip.
     try: A short lag saves this write by luck. What changes with synchronous standbys?
+    outcomes:
+      - when: { Replication lag of standby-1: 5ms..10ms, Synchronous standbys: 0 }
+        verdict:
+          at: { kind: return, name: read }
+          text: The write reaches standby-1 before the crash, so the write survives this time, although the primary doesn’t wait.
+          result: the write survives by luck
+          highlight:
+            phrase: The write reaches standby-1 before the crash
+            events: [{ kind: deliver, type: Wal, to: standby-1 }]
+        expect: [{ holds: acknowledged-survives }]
+      - when: { Replication lag of standby-1: 15ms..100ms, Synchronous standbys: 0 }
+        verdict:
+          at: { kind: return, name: read }
+          text: alice gets her acknowledgement at 25 ms. The primary then crashes before a standby has the write, so the write is lost.
+          result: the acknowledged write is lost
+          highlight:
+            phrase: crashes before a standby has the write
+            events: [{ kind: lose, to: standby-1 }, { kind: lose, to: standby-2 }]
+        expect: [{ violated: acknowledged-survives }]
+      - when: { Replication lag of standby-1: 5ms..40ms, Synchronous standbys: 1 }
+        verdict:
+          at: { kind: return, name: read }
+          text: The primary waits for standby-1, so the write survives the crash.
+          result: the write survives
+          highlight:
+            phrase: waits for standby-1
+            events: [{ kind: deliver, type: Progress, from: standby-1, nth: 2 }]
+        append: true
+        expect: [{ holds: acknowledged-survives }]
+      - when: { Replication lag of standby-1: 45ms..65ms, Synchronous standbys: 1 }
+        verdict:
+          at: { kind: return, name: read }
+          text: standby-2 confirms first, so alice waits 82 ms. This time the promoted standby-1 has the write too, so the write survives.
+          result: the write survives
+          highlight:
+            phrase: the promoted standby-1 has the write too
+            events: [{ kind: deliver, type: Wal, to: standby-1 }]
+        expect: [{ holds: acknowledged-survives }]
+      - when: { Replication lag of standby-1: 70ms..100ms, Synchronous standbys: 1 }
+        verdict:
+          at: { kind: return, name: read }
+          text: Only standby-2 has the write, but standby-1 is promoted, so an acknowledged write is lost.
+          result: the wrong standby was promoted
+          highlight:
+            phrase: Only standby-2 has the write
+            events: [{ kind: deliver, type: Wal, to: standby-2 }, { kind: lose, to: standby-1 }]
+        expect: [{ violated: acknowledged-survives }]
+      - when: { Synchronous standbys: 2 }
+        verdict:
+          at: { kind: return, name: read }
+          text: The primary waits for both standbys, so the write survives the crash.
+          result: the write survives
+          highlight:
+            phrase: waits for both standbys
+            events:
+              - { kind: deliver, type: Progress, from: standby-1, nth: 2 }
+              - { kind: deliver, type: Progress, from: standby-2, nth: 2 }
+        append: true
+        expect: [{ holds: acknowledged-survives }]
     keyPoints:
       - asynchronous replica, asynchronous, async, асинхронн
       - $LEADER
@@ -57,6 +116,26 @@ scenarios:
         - text: Five.
           right: true
           reason: Any one of them may have the only copy of the last write.
+          run:
+            label: Five standbys
+            change:
+              nodes: { client: [alice], primary: [primary], standby: [standby-1, standby-2, standby-3, standby-4, standby-5] }
+              network:
+                links:
+                  - { from: primary, to: standby-1, latency: 100ms }
+                  - { from: primary, to: standby-2, latency: 100ms }
+                  - { from: primary, to: standby-3, latency: 100ms }
+                  - { from: primary, to: standby-4, latency: 100ms }
+            verdict:
+              at: { kind: return, name: read }
+              text: Only standby-5 has the write. standby-1 is promoted without a check of all five logs, so an acknowledged write is lost.
+              result: the acknowledged write is lost
+              highlight:
+                phrase: Only standby-5 has the write
+                events: [{ kind: deliver, type: Wal, to: standby-5 }]
+            expect:
+              - { violated: acknowledged-survives }
+              - { event: { kind: deliver, type: Wal, count: 1 } }
       highlight: [{ kind: deliver, type: Progress, nth: 2 }]
     rule: If the leader waits for one follower, each acknowledged write is on at least two nodes.
     practice: wait for one of two followers. In a failover, compare both logs, and promote the follower with the longer log.
@@ -86,6 +165,16 @@ scenarios:
     practice: configure a synchronous standby in PostgreSQL, and keep `synchronous_commit = on`. An acknowledged write is then on two disks, unless its wait was cancelled.
     cost: Each commit waits for both flushes, and blocks without that standby.
     try: Turn the switch on. How much later is the write acknowledged?
+    outcomes:
+      - when: { Wait for the standby’s flush: on }
+        verdict:
+          at: { kind: return, name: read }
+          text: The standby confirms after its flush, so the write survives both failures. alice waits 107 ms instead of 47 ms.
+          result: the write survives
+          highlight:
+            phrase: The standby confirms after its flush
+            events: [{ kind: deliver, type: Progress, nth: 2 }]
+        expect: [{ holds: acknowledged-survives }]
 
   follower-catches-up:
     name: Catch-up recovery
@@ -102,10 +191,24 @@ scenarios:
         - text: How much log the primary keeps.
           right: true
           reason: A primary deletes old log entries, and the standby needs every entry after its position.
+          run:
+            controls: { Keep old log entries: off }
+            expect: [{ event: { kind: deliver, type: TooOld } }]
       highlight: [{ kind: crash }]
     rule: A restarted follower requests the log after its last position. If the leader has deleted that part, the follower needs a full copy.
     practice: keep that log with a *replication slot* in PostgreSQL, and make the follower use the slot.
     cost: A slot can fill the leader’s disk, so set `max_slot_wal_keep_size`. Beyond that limit, the follower needs a full copy again.
+    try: Turn the switch off. Can the standby still catch up?
+    outcomes:
+      - when: { Keep old log entries: off }
+        verdict:
+          at: { kind: deliver, type: TooOld }
+          text: The primary has deleted the log entry “bread”, which the standby missed, so the standby needs a full copy.
+          result: the standby can’t catch up
+          highlight:
+            phrase: the log entry “bread”, which the standby missed
+            events: [{ kind: lose, type: Wal }]
+        expect: [{ event: { kind: deliver, type: TooOld } }]
     keyPoints:
       - follower fail, follower crash, catch up recover, отказ ведом, отказ реплик, сбо ведом, наверстыва
       - log, last transaction, журнал, лог
@@ -121,15 +224,70 @@ scenarios:
       choices:
         - text: None.
           reason: Writes stop only until the master has removed the crashed server from the chain.
+          run:
+            label: Crash one server
+            change:
+              faults:
+                - crash: { node: middle, at: 250ms }
+              workload:
+                - { at: 0ms, client: alice, op: write, args: { value: tea } }
+                - { at: 1.5s, client: alice, op: write, args: { value: bread } }
+              until: 2s
+            verdict:
+              at: { kind: return, name: write, nth: 2 }
+              text: The master connects the head to the tail, so the write “bread” succeeds without the middle server.
+              result: writes resume on two servers
+              highlight:
+                phrase: The master connects the head to the tail
+                events: [{ kind: deliver, type: NewSuccessor }, { kind: deliver, type: NewPredecessor }]
+            expect:
+              - { event: { kind: return, name: write, status: ok, count: 2 } }
+              - { holds: acknowledged-survives }
         - text: One.
           reason: That is the limit for a majority vote. The servers of a chain don’t vote.
         - text: Two.
           right: true
           reason: Each server has every acknowledged write, so one remaining server can be both head and tail.
+          run:
+            label: Crash two servers
+            change:
+              faults:
+                - crash: { node: head, at: 250ms }
+                - crash: { node: tail, at: 250ms }
+              workload:
+                - { at: 0ms, client: alice, op: write, args: { value: tea } }
+                - { at: 1.5s, client: alice, op: write, args: { value: bread } }
+              until: 2s
+            verdict:
+              at: { kind: return, name: write, nth: 2 }
+              text: The master makes the remaining server both head and tail. That server has “tea”, and now accepts “bread”.
+              result: writes resume on one server
+              highlight:
+                phrase: The master makes the remaining server both head and tail
+                events: [{ kind: deliver, type: BecomeHead }, { kind: deliver, type: BecomeTail }]
+            expect:
+              - { event: { kind: return, name: write, status: ok, count: 2 } }
+              - { holds: acknowledged-survives }
       highlight: [{ kind: deliver, type: Update }]
     rule: In a chain, the last server (the tail) acknowledges writes and serves reads. So a read sees every acknowledged write.
     practice: use a short chain where reads must be up to date, and replicate its master too. Stop a replaced tail, because it can still serve stale reads.
     cost: Each server adds latency, and a slow one delays all writes.
+    try: Does the write finish if the middle server crashes before it forwards “tea”?
+    buttons:
+      - label: Crash the middle server
+        hint: "Or right-click its lane: Node and Network > Crash Node Here."
+        change:
+          faults:
+            - crash: { node: middle, at: 60ms }
+          until: 1s
+        verdict:
+          at: { kind: return, name: write }
+          text: The master removes the crashed server, and the head resends “tea” to the tail. So the write finishes, but takes 625 ms.
+          result: the write finishes late
+          highlight:
+            phrase: the head resends “tea” to the tail
+            events: [{ kind: deliver, type: Forward, from: head, to: tail }]
+        expect: [{ event: { kind: return, name: write, status: ok } }, { linearizable: register }]
     keyPoints:
       - chain replication, цепн репликац, цепочечн репликац
       - head, tail, голов, хвост
@@ -147,6 +305,20 @@ scenarios:
         - text: Delete it from its own log.
           right: true
           reason: Replication compares log positions, not keys. A follower’s log must match the leader’s log.
+          run:
+            label: Write two different keys
+            change:
+              workload:
+                - { at: 5s, client: alice, op: put, args: { key: cart, value: honey } }
+                - { at: 9s, client: alice, op: put, args: { key: list, value: bread } }
+            verdict:
+              at: { kind: state, node: db-1, role: follower }
+              text: The keys differ, but both writes are entry 1 of a log. So db-1 deletes the acknowledged write “honey”.
+              result: “honey” is still lost
+              highlight:
+                phrase: both writes are entry 1 of a log
+                events: [{ kind: deliver, type: Write, to: db-1 }, { kind: deliver, type: Write, to: db-2 }]
+            expect: [{ violated: acknowledged-survives }, { holds: logs-agree }]
         - text: Keep it as its entry 2.
           reason: The next write on db-2 becomes entry 2, so the logs would differ again.
       lastShown: { kind: deliver, type: Follow, node: db-1 }
@@ -154,6 +326,17 @@ scenarios:
     rule: After a failover, the new leader’s log wins. The old leader must discard its unreplicated writes, even acknowledged ones.
     practice: stop the old leader and back it up. Then *rewind* its log to the last shared entry, and restart it as a follower.
     cost: An operator must recover the discarded writes from that backup.
+    try: Turn the rewind off. Does that save “honey”?
+    outcomes:
+      - when: { Rewind the old leader: off }
+        verdict:
+          at: { kind: state, node: db-1, role: follower }
+          text: db-1 rejoins with “honey” in its log, so the logs differ permanently. The leader db-2 still lacks that acknowledged write.
+          result: entry 1 differs
+          highlight:
+            phrase: db-1 rejoins with “honey” in its log
+            events: [{ kind: deliver, type: Follow, node: db-1 }]
+        expect: [{ violated: acknowledged-survives }, { violated: logs-agree }]
     keyPoints:
       - old leader, new leader, former leader, стар лидер, нов лидер, стар ведущ, нов ведущ, нов мастер
       - async, unreplicated, асинхрон, нереплицир, all updates, all the writes, all writes, все запис
@@ -170,6 +353,19 @@ scenarios:
         - text: About 2 s.
           right: true
           reason: If the pause starts just before a heartbeat, the last response is already 1 s old.
+          run:
+            label: Pause db-1 for 2.1 s
+            change:
+              faults:
+                - pause: { node: db-1, at: 6s, for: 2.1s }
+            verdict:
+              at: { kind: deliver, type: Promote }
+              text: The pause starts 1 s after the last heartbeat response, and lasts 2.1 s. So the timeout of 3 s expires. There are briefly two leaders.
+              result: a needless failover
+              highlight:
+                phrase: the last heartbeat response
+                events: [{ kind: deliver, type: Alive, from: db-1, nth: 6 }, { kind: pause }]
+            expect: [{ violated: one-leader }]
         - text: About 3 s.
           reason: The timeout runs from the last response, which can be 1 s before the pause.
         - text: About 4 s.
@@ -179,6 +375,31 @@ scenarios:
     practice: set the timeout well above your longest pause. The failover tool Patroni uses 30 s (`ttl`).
     cost: After a real crash, writes stop for about that long.
     try: Find the shortest timeout that keeps “tea” during this pause of 4 s.
+    outcomes:
+      - when: { Timeout of the monitor: 2s..3.8s }
+        like: failover-automatic-slowdown
+        append: false
+        expect: [{ violated: acknowledged-survives }, { violated: one-leader }]
+      - when: { Timeout of the monitor: 4s }
+        verdict:
+          at: { kind: violation, name: one-leader }
+          text: The timeout starts just before the pause, so it expires first. The failover loses “tea” and briefly leaves two leaders.
+          result: two leaders
+          highlight:
+            phrase: The timeout starts just before the pause
+            events: [{ kind: pause }, { kind: deliver, type: Promote }]
+        expect: [{ violated: acknowledged-survives }, { violated: one-leader }]
+      - when: { Timeout of the monitor: 4.2s..6s }
+        verdict:
+          at: { kind: deliver, type: Replicate }
+          text: db-1 resumes before the timeout expires, so there is no failover this time, and “tea” reaches db-2.
+          result: “tea” is kept
+          highlight:
+            phrase: db-1 resumes before the timeout expires
+            events: [{ kind: resume }]
+        expect:
+          - { holds: acknowledged-survives }
+          - { event: { kind: deliver, type: Promote, count: 0 } }
     keyPoints:
       - unnecessary failover, needless failover, ненужн восстановлен, ложн failover, лишн failover, лишн переключ, ложн переключ, ненужн переключ
       - $TIMEOUT
@@ -203,6 +424,41 @@ scenarios:
     rule: Manual failover can avoid needless failovers, but after a real crash, all writes wait for a person.
     practice: choose it if an outage of minutes costs less than a needless failover. Use one tested command, which promotes a follower only after the old leader has stopped.
     cost: An operator must be on call at all times.
+    try: How long does alice wait if db-1 is only paused? And with automatic failover?
+    buttons:
+      - label: Only pause db-1
+        change:
+          faults:
+            - pause: { node: db-1, at: 5s, for: 4s }
+          workload:
+            - { at: 6s, client: alice, op: put, args: { key: cart, value: tea } }
+          until: 12s
+        verdict:
+          at: { kind: return, node: alice }
+          text: db-1 resumes before the operator acts, so there is no failover. alice’s write takes 3 s.
+          result: 3 s, and no failover
+          highlight:
+            phrase: db-1 resumes before the operator acts
+            events: [{ kind: resume }]
+        expect:
+          - { event: { kind: deliver, type: Promote, count: 0 } }
+          - { event: { kind: return, node: alice, status: ok } }
+      - label: Automatic failover
+        change:
+          params: { recovery: automatic }
+          workload:
+            - { at: 6s, client: alice, op: put, args: { key: cart, value: tea } }
+          until: 20s
+        verdict:
+          at: { kind: return, node: alice }
+          text: The monitor promotes db-2 without the operator, so alice’s first retry succeeds. Her write takes 10 s instead of 70 s.
+          result: 10 s for one write
+          highlight:
+            phrase: The monitor promotes db-2
+            events: [{ kind: deliver, type: Promote }]
+        expect:
+          - { event: { kind: send, type: Write, count: 2 } }
+          - { event: { kind: return, node: alice, status: ok } }
     keyPoints:
       - manual, вручную, ручн
       - failover, восстановлен после отказ, переключ, восстановлен
@@ -227,6 +483,21 @@ scenarios:
     rule: An unreachable leader may still accept writes. It must stop before a follower is promoted, or their writes can conflict.
     practice: make an isolated leader stop itself before the failover timeout, as Patroni does. A paused leader may stop too late, so also power it off before the promotion.
     cost: Clients on its side of the partition then can’t write.
+    try: Which client keeps the seat after the partition heals?
+    buttons:
+      - label: Heal the partition
+        change:
+          faults:
+            - partition: { at: 5s, until: 10.5s, groups: [[alice, db-1], [bob, db-2, monitor]] }
+          until: 12.5s
+        verdict:
+          at: { kind: state, node: db-1, role: follower }
+          text: db-2 has the higher epoch, so db-1 becomes its follower and deletes alice’s confirmed booking. bob keeps the seat.
+          result: alice’s booking is lost
+          highlight:
+            phrase: db-1 becomes its follower
+            events: [{ kind: deliver, type: Follow, node: db-1 }]
+        expect: [{ violated: acknowledged-survives }, { holds: logs-agree }]
     keyPoints:
       - split brain, both believe, two nodes believe, себя ведущ, себя лидер, расщеплен
       - $LEADER
@@ -246,6 +517,22 @@ scenarios:
         - text: When a person has unplugged db-1.
           right: true
           reason: Without a confirmation that db-1 is off, the failover must wait, even for hours.
+          run:
+            label: The switch is unreachable
+            change:
+              faults:
+                - partition: { at: 5s, groups: [[alice, db-1, power], [bob, db-2, monitor]] }
+            verdict:
+              at: { kind: return, node: alice }
+              text: The switch never confirms, so the monitor doesn’t promote db-2, and bob can’t book. db-1 still runs, and sells the seat to alice.
+              result: db-1 is still the leader
+              highlight:
+                phrase: The switch never confirms
+                events: [{ kind: lose, type: SwitchOff }]
+            expect:
+              - { holds: one-leader }
+              - { event: { kind: deliver, type: Promote, count: 0 } }
+              - { event: { kind: return, node: alice, status: ok } }
         - text: When db-2 has a higher epoch than db-1.
           reason: db-1 and alice can’t learn of that epoch, so db-1 would still accept her writes.
       highlight: [{ kind: deliver, type: SwitchOff }]
@@ -253,6 +540,11 @@ scenarios:
     practice: connect the power switch through a separate network, and test it regularly.
     cost: If the switch is unreachable, there is no automatic failover.
     try: Turn fencing off. How many clients get seat 12A?
+    outcomes:
+      - when: { Fence the old leader: off }
+        like: split-brain
+        append: false
+        expect: [{ violated: one-leader }, { event: { kind: return, status: ok, count: 2 } }]
 
   eventually-consistent:
     name: Eventual consistency
@@ -273,6 +565,21 @@ scenarios:
     rule: "Asynchronous followers add read throughput, but they are only eventually consistent: their lag has no upper limit."
     practice: compare the log position that each follower has applied with the leader’s position. Send no reads to a follower that is far behind or disconnected.
     cost: The other replicas then get more load.
+    try: Does a paused follower delay alice’s write? When are the replicas equal?
+    buttons:
+      - label: Pause follower-3 for 5 s
+        change:
+          faults:
+            - pause: { node: follower-3, at: 0ms, for: 5s }
+          until: 6s
+        verdict:
+          at: { kind: deliver, type: Replicate, to: follower-3 }
+          text: The leader waits for no follower, so alice’s write still takes 20 ms. The replicas differ until follower-3 resumes at 5 s.
+          result: equal only after 5 s
+          highlight:
+            phrase: follower-3 resumes
+            events: [{ kind: resume }]
+        expect: [{ holds: replicas-converge }, { event: { kind: return, status: ok } }]
     keyPoints:
       - eventual consisten, конечн согласован, согласован конечн
       - catch up, converg, temporar, stop writ, same value, догон, временн, сход, сойд, через время, eventually, конце концов, со временем, рано или поздно
@@ -287,9 +594,32 @@ scenarios:
       choices:
         - text: She always reads from one follower.
           reason: That follower can lag too, because her writes go to the leader.
+          run:
+            label: Always read from one follower
+            change:
+              params: { readFrom: sticky }
+            verdict:
+              text: alice always reads from follower-1, but that follower lags too, so she doesn’t see her own post.
+              result: alice misses her own post
+              highlight:
+                phrase: that follower lags too
+                events: [{ kind: deliver, type: Read }, { kind: deliver, type: Replicate, to: follower-1 }]
+            expect: [{ violated: reads-own-write }]
         - text: The read waits for a log position.
           right: true
           reason: Her client can send the position of her write. A follower that has reached it has the post.
+          run:
+            label: Wait for the log position
+            change:
+              params: { readFrom: position }
+            verdict:
+              at: { kind: return, name: get }
+              text: follower-2 waits until it has position 1, so alice sees her post. Her read takes 120 ms instead of 20 ms.
+              result: alice sees her post
+              highlight:
+                phrase: follower-2 waits until it has position 1
+                events: [{ kind: deliver, type: Read }, { kind: deliver, type: Replicate, to: follower-2 }]
+            expect: [{ event: { kind: return, name: get, result: hello } }]
         - text: The write waits for one follower.
           reason: Her read can still go to the other follower.
       highlight: [{ kind: deliver, type: Read }]
@@ -297,6 +627,29 @@ scenarios:
     practice: send a user’s reads to the leader for a minute after each write.
     cost: This loads the leader, and fails if the lag exceeds a minute.
     try: Find the lag at which the post disappears. Then use the switch.
+    outcomes:
+      - when: { Replication lag of follower-2: 10ms..50ms, Read own writes from the leader: off }
+        verdict:
+          at: { kind: return, name: get }
+          text: The post reaches follower-2 before alice’s read, so she sees it this time.
+          result: alice sees her post
+          highlight:
+            phrase: The post reaches follower-2 before alice’s read
+            events: [{ kind: deliver, type: Replicate, to: follower-2 }, { kind: deliver, type: Read }]
+        expect: [{ event: { kind: return, name: get, result: hello } }]
+      - when: { Replication lag of follower-2: 60ms..200ms, Read own writes from the leader: off }
+        like: own-write-vanishes
+        append: false
+        expect: [{ violated: reads-own-write }]
+      - when: { Read own writes from the leader: on }
+        verdict:
+          at: { kind: return, name: get }
+          text: alice reads from the leader after her write, so she sees her own post.
+          result: alice sees her post
+          highlight:
+            phrase: alice reads from the leader
+            events: [{ kind: deliver, type: Read }]
+        expect: [{ event: { kind: return, name: get, result: hello } }]
     keyPoints:
       - read after write, read your write, reading your write, чтен своих, чита свои, чтен после запис
       - not yet, not reach, see, view, lost, увид, видит, видет
@@ -312,15 +665,68 @@ scenarios:
         - text: Always to the slow follower-1.
           right: true
           reason: His reads may be stale, but one follower never returns to an older state.
+          run:
+            label: bob always reads from follower-1
+            change:
+              params: { readFrom: sticky }
+              nodes: { client: [alice, bob], leader: [leader], follower: [follower-2, follower-1] }
+            verdict:
+              at: { kind: return, node: bob, nth: 2 }
+              text: Both of bob’s reads go to the slow follower-1. He sees no comment yet, but his second result is not older than his first.
+              result: stale, but monotonic
+              highlight:
+                phrase: Both of bob’s reads go to the slow follower-1
+                events: [{ kind: deliver, type: Read }, { kind: deliver, type: Read, nth: 2 }]
+            expect:
+              - { holds: reads-move-forward }
+              - { event: { kind: deliver, type: Read, to: follower-1, count: 2 } }
         - text: Always to the least busy follower.
           reason: That can be another follower each time, and an idle follower can still lag.
         - text: To the leader after he writes.
           reason: That gives read-after-write consistency. bob has written nothing, so it changes nothing for him.
+          run:
+            label: Read from the leader after a write
+            change:
+              params: { readFrom: leader-after-write }
+            verdict:
+              text: bob has written nothing, so his reads still go to different followers, and the comment disappears.
+              result: the comment disappears
+              highlight:
+                phrase: his reads still go to different followers
+                events: [{ kind: deliver, type: Read }, { kind: deliver, type: Read, nth: 2 }]
+            expect: [{ violated: reads-move-forward }]
       highlight: [{ kind: deliver, type: Value }, { kind: deliver, type: Value, nth: 2 }]
     rule: Reads from different followers can go back in time. Reads from one follower are monotonic, even if they are stale.
     practice: choose the follower by a hash of the user ID.
     cost: If that follower fails, the next one may have older data.
     try: Turn the switch on. Does any lag make the comment disappear?
+    outcomes:
+      - when: { Replication lag of follower-1: 10ms..100ms, Each user reads from one replica: off }
+        verdict:
+          at: { kind: return, node: bob, nth: 2 }
+          text: The comment reaches follower-1 before bob’s second read, so he sees it again this time.
+          result: the comment stays
+          highlight:
+            phrase: The comment reaches follower-1 before bob’s second read
+            events:
+              - { kind: deliver, type: Replicate, to: follower-1 }
+              - { kind: deliver, type: Read, nth: 2 }
+        expect: [{ event: { kind: return, result: nice, count: 2 } }]
+      - when: { Replication lag of follower-1: 110ms..250ms, Each user reads from one replica: off }
+        like: reads-go-back
+        append: false
+        expect: [{ violated: reads-move-forward }]
+      - when: { Each user reads from one replica: on }
+        verdict:
+          at: { kind: return, node: bob, nth: 2 }
+          text: Both of bob’s reads go to follower-2, so no lag can make his second result older than his first.
+          result: the comment stays
+          highlight:
+            phrase: Both of bob’s reads go to follower-2
+            events: [{ kind: deliver, type: Read }, { kind: deliver, type: Read, nth: 2 }]
+        expect:
+          - { event: { kind: return, result: nice, count: 2 } }
+          - { event: { kind: deliver, type: Read, to: follower-2, count: 2 } }
     keyPoints:
       - monotonic read, монотонн чтен
       - back, older, disappear, назад, обратн, стар, исчез, пропа, old, earlier, second, втор, прошл
@@ -335,9 +741,39 @@ scenarios:
       choices:
         - text: About 10 ms.
           reason: alice has her acknowledgement by then, but west still has the empty cart.
+          run:
+            label: bob writes 10 ms after alice
+            change:
+              workload:
+                - { at: 0ms, client: alice, op: add, args: { key: cart, value: milk } }
+                - { at: 10ms, client: bob, op: add, args: { key: cart, value: eggs } }
+                - { at: 200ms, client: alice, op: get, args: { key: cart } }
+            verdict:
+              at: { kind: return, name: get }
+              text: alice has her acknowledgement, but the milk has not reached west. So bob’s later cart replaces hers.
+              result: the milk is lost
+              highlight:
+                phrase: the milk has not reached west
+                events: [{ kind: deliver, type: Update, to: west }, { kind: deliver, type: Add, to: west }]
+            expect: [{ event: { kind: return, name: get, result: [eggs] } }]
         - text: About 75 ms.
           right: true
           reason: By then west would have the milk, and add the eggs to it.
+          run:
+            label: bob writes 76 ms after alice
+            change:
+              workload:
+                - { at: 0ms, client: alice, op: add, args: { key: cart, value: milk } }
+                - { at: 76ms, client: bob, op: add, args: { key: cart, value: eggs } }
+                - { at: 200ms, client: alice, op: get, args: { key: cart } }
+            verdict:
+              at: { kind: return, name: get }
+              text: The milk reaches west 1 ms before bob’s write, so the writes don’t conflict this time.
+              result: the cart has both items
+              highlight:
+                phrase: The milk reaches west 1 ms before bob’s write
+                events: [{ kind: deliver, type: Update, to: west }, { kind: deliver, type: Add, to: west }]
+            expect: [{ event: { kind: return, name: get, result: [milk, eggs] } }]
         - text: About 150 ms.
           reason: No round trip is needed. The milk only has to reach west.
       highlight: [{ kind: deliver, type: Add, to: west }]
@@ -345,6 +781,38 @@ scenarios:
     practice: keep both writes as *siblings*, or give each record one leader.
     cost: Siblings need merge code, and one leader is slow for distant users.
     try: Find the latency at which the milk is lost. Then use the switch.
+    outcomes:
+      - when: { Latency between the data centres: 5ms..20ms, Keep concurrent writes as siblings: off }
+        verdict:
+          at: { kind: return, name: get }
+          text: The milk reaches west before bob adds the eggs, so the writes don’t conflict this time.
+          result: the cart has both items
+          highlight:
+            phrase: The milk reaches west before bob adds the eggs
+            events: [{ kind: deliver, type: Update, to: west }, { kind: deliver, type: Add, to: west }]
+        expect: [{ event: { kind: return, name: get, result: [milk, eggs] } }]
+      - when: { Latency between the data centres: 25ms..100ms, Keep concurrent writes as siblings: off }
+        verdict:
+          at: { kind: return, name: get }
+          text: bob adds the eggs before the milk reaches west. The leaders keep only the later cart, so alice’s milk is lost.
+          result: the milk is lost
+          highlight:
+            phrase: bob adds the eggs before the milk reaches west
+            events: [{ kind: deliver, type: Update, to: west }, { kind: deliver, type: Add, to: west }]
+        expect: [{ event: { kind: return, name: get, result: [eggs] } }]
+      - when: { Latency between the data centres: 5ms..20ms, Keep concurrent writes as siblings: on }
+        verdict:
+          at: { kind: return, name: get }
+          text: The milk reaches west before bob adds the eggs, so the writes don’t conflict, and there are no siblings.
+          result: one cart has both items
+          highlight:
+            phrase: The milk reaches west before bob adds the eggs
+            events: [{ kind: deliver, type: Update, to: west }, { kind: deliver, type: Add, to: west }]
+        expect: [{ event: { kind: return, name: get, result: [milk, eggs] } }]
+      - when: { Latency between the data centres: 25ms..100ms, Keep concurrent writes as siblings: on }
+        like: two-centres-siblings
+        append: false
+        expect: [{ event: { kind: return, name: get, result: [[milk], [eggs]] } }]
     keyPoints:
       - $LAST_WRITE_WINS, highest id, biggest timestamp
       - conflict, конфликт, converg, сходим, $TIMESTAMP
@@ -365,10 +833,43 @@ scenarios:
         - text: Each user removes a different item.
           right: true
           reason: Each sibling would still have the item that the other user removed, so the union would restore both.
+          run:
+            label: Remove different items
+            change:
+              also:
+                workload:
+                  - { at: 220ms, client: alice, op: remove, args: { key: cart, value: milk } }
+                  - { at: 240ms, client: bob, op: remove, args: { key: cart, value: eggs } }
+                  - { at: 400ms, client: alice, op: get, args: { key: cart } }
+            verdict:
+              at: { kind: return, name: get, nth: 2 }
+              text: alice removes the milk while bob removes the eggs. Each sibling still has the other item, so a union would restore both.
+              result: both removed items remain
+              highlight:
+                phrase: alice removes the milk while bob removes the eggs
+                events: [{ kind: deliver, type: Remove, to: east }, { kind: deliver, type: Remove, to: west }]
+              neutral: true
+            expect: [{ event: { kind: return, name: get, result: [[eggs], [milk]] } }]
       highlight: [{ kind: deliver, type: Value }]
     rule: Version vectors detect concurrent writes, and siblings keep them all. The application must then merge the siblings.
     practice: record each removal with a marker, a *tombstone*, so that a merge doesn’t restore the item.
     cost: Every reader needs the merge code, and tombstones take space.
+    try: What happens to the two siblings at the next write?
+    buttons:
+      - label: alice adds tea
+        change:
+          also:
+            workload:
+              - { at: 250ms, client: alice, op: add, args: { key: cart, value: tea } }
+              - { at: 400ms, client: bob, op: get, args: { key: cart } }
+        verdict:
+          at: { kind: return, name: get, nth: 2 }
+          text: east merges both siblings and adds the tea. The new cart includes both versions, so it replaces the siblings on west too.
+          result: one cart again
+          highlight:
+            phrase: The new cart includes both versions
+            events: [{ kind: deliver, type: Update, to: west, nth: 2 }]
+        expect: [{ event: { kind: return, name: get, result: [milk, eggs, tea] } }]
     keyPoints:
       - sibling, conflicting writes stored, record the conflict, родственн, конфликтующ сохран, сохран конфликт
       - version, value, верси, значени, preserves all
@@ -384,16 +885,45 @@ scenarios:
       choices:
         - text: The exact time of each note.
           reason: Exact clocks would only change the winner. The laptop’s title would then be lost.
+          run:
+            label: Exact clocks
+            change:
+              clocks: { laptop: { offset: 0ms } }
+            verdict:
+              at: { kind: return, name: read }
+              text: The phone’s note now has the later timestamp, so it replaces the laptop’s whole note, and the new title is lost.
+              result: “Rome in May” is lost
+              highlight:
+                phrase: The phone’s note now has the later timestamp
+                events:
+                  - { kind: deliver, type: Push, from: phone }
+                  - { kind: deliver, type: Push, from: laptop, nth: 2 }
+            expect: [{ violated: no-edit-lost }]
         - text: A version vector for each note.
           reason: Version vectors show that the notes conflict, but not which field each device changed.
         - text: The note before the edits.
           right: true
           reason: A comparison with it shows which field each device changed. This is a three-way merge.
+          run:
+            controls: { Three-way merge: on }
+            expect: [{ holds: no-edit-lost }]
       highlight: [{ kind: deliver, type: Push, from: phone }, { kind: deliver, type: Push, from: laptop, nth: 2 }]
     rule: Each offline device is a leader, so its edits can conflict with any edit that other devices made since its last sync.
     practice: "use a *three-way merge*: compare each edit with the version that it started from."
     cost: If both edits change the same field, the user must choose.
     try: Turn on the merge. What does the phone read at the end?
+    outcomes:
+      - when: { Three-way merge: on }
+        verdict:
+          at: { kind: return, name: read }
+          text: Each device has changed a different field, so the server applies both edits. The phone reads the new title and the new plan.
+          result: both edits are kept
+          highlight:
+            phrase: Each device has changed a different field
+            events:
+              - { kind: deliver, type: Push, from: phone }
+              - { kind: deliver, type: Push, from: laptop, nth: 2 }
+        expect: [{ holds: no-edit-lost }]
     keyPoints:
       - offline, офлайн, оффлайн, автономн
       - $LAST_WRITE_WINS
@@ -410,15 +940,44 @@ scenarios:
         - text: A list of its causes on each write.
           right: true
           reason: west would see that the question is missing, and delay the answer. This is causal delivery.
+          run:
+            controls: { Causal delivery: on }
+            expect: [{ holds: cause-before-effect }]
         - text: An exact timestamp on each write.
           reason: A timestamp doesn’t tell west that an earlier write is still missing.
         - text: Ordered delivery on each link.
           reason: The question and the answer reach west over different links.
+          run:
+            label: Ordered delivery on each link
+            change:
+              network: { ordered: true }
+            verdict:
+              at: { kind: deliver, type: Value, to: clara, nth: 2 }
+              text: Each link keeps its order, but the two writes reach west over different links. So the answer still arrives first.
+              result: clara sees only the answer
+              highlight:
+                phrase: the two writes reach west over different links
+                events:
+                  - { kind: deliver, type: Update, from: south, to: west }
+                  - { kind: deliver, type: Update, from: east, to: west }
+            expect: [{ violated: cause-before-effect }]
       highlight: [{ kind: deliver, type: Update, from: south, to: west }]
     rule: Writes that take different routes can arrive out of order, so a reader can see an effect before its cause.
     practice: "use *causal delivery*: a replica applies a write only after its causes."
     cost: Each write must identify its causes, and stays invisible while one of them is delayed.
     try: Turn on causal delivery. When does west apply the answer?
+    outcomes:
+      - when: { Causal delivery: on }
+        verdict:
+          at: { kind: deliver, type: Update, from: east, to: west }
+          text: west applies the answer only when the question arrives, at 310 ms. clara reads earlier, so she sees neither.
+          result: the question, then the answer
+          highlight:
+            phrase: the question arrives, at 310 ms
+            events: [{ kind: deliver, type: Update, from: east, to: west }]
+        expect:
+          - { holds: cause-before-effect }
+          - { event: { kind: return, node: clara, result: null, count: 2 } }
     keyPoints:
       - consistent prefix, префиксн чтен, согласован префикс
       - $ORDER, answer, ответ
@@ -436,15 +995,118 @@ scenarios:
           reason: "“Acknowledged” means only that one replica has the write. Another replica can respond first."
         - text: Two.
           reason: A majority is enough only if the write also waited for a majority. replica-2 and replica-3 both lack the write.
+          run:
+            controls: { Read quorum r: 2 }
+            expect: [{ violated: fresh-read }]
         - text: Three.
           right: true
           reason: Two replicas may lack the write, so only three responses are sure to include it.
+          run:
+            controls: { Read quorum r: 3 }
+            expect: [{ event: { kind: return, node: bob, result: pasta } }]
       lastShown: { kind: send, type: Get, nth: 3 }
       deciding: { kind: return, node: bob }
     rule: A read can miss a write unless their quorums share a replica.
     practice: use w = r = 2 with three replicas. In Cassandra, both read and write at `QUORUM`.
     cost: Each request then waits for a second replica, and fails if two are down.
     try: Find the three settings that fail. What do they share?
+    outcomes:
+      - when: { Write quorum w: 1, Read quorum r: 1 }
+        verdict:
+          text: w + r = 2 is not more than n = 3. The two quorums share no replica, so bob misses alice’s acknowledged write.
+          result: bob misses the write
+          highlight:
+            phrase: The two quorums share no replica
+            votes:
+              - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-1] }
+              - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-3] }
+        expect: [{ violated: fresh-read }]
+      - when: { Write quorum w: 1, Read quorum r: 2 }
+        verdict:
+          text: w + r = 3 is not more than n = 3. The two quorums share no replica, so bob misses alice’s acknowledged write.
+          result: bob misses the write
+          highlight:
+            phrase: The two quorums share no replica
+            votes:
+              - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-1] }
+              - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-2, replica-3] }
+        expect: [{ violated: fresh-read }]
+      - when: { Write quorum w: 1, Read quorum r: 3 }
+        verdict:
+          at: { kind: return, node: bob }
+          text: replica-1 is in both quorums, so bob reads “pasta”. alice waits 20 ms, and bob waits 60 ms.
+          result: bob reads the latest write
+          highlight:
+            phrase: replica-1 is in both quorums
+            votes:
+              - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-1] }
+              - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-1] }
+        expect: [{ event: { kind: return, node: bob, result: pasta } }]
+      - when: { Write quorum w: 2, Read quorum r: 1 }
+        verdict:
+          text: w + r = 3 is not more than n = 3. The two quorums share no replica, so bob misses alice’s acknowledged write.
+          result: bob misses the write
+          highlight:
+            phrase: The two quorums share no replica
+            votes:
+              - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-1, replica-2] }
+              - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-3] }
+        expect: [{ violated: fresh-read }]
+      - when: { Write quorum w: 2, Read quorum r: 2 }
+        verdict:
+          at: { kind: return, node: bob }
+          text: replica-2 is in both quorums, so bob reads “pasta”. alice waits 110 ms, and bob waits 40 ms.
+          result: bob reads the latest write
+          highlight:
+            phrase: replica-2 is in both quorums
+            votes:
+              - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-2] }
+              - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-2] }
+        expect: [{ event: { kind: return, node: bob, result: pasta } }]
+      - when: { Write quorum w: 2, Read quorum r: 3 }
+        verdict:
+          at: { kind: return, node: bob }
+          text: replica-1 and replica-2 are in both quorums, so bob reads “pasta”. alice waits 110 ms, and bob waits 60 ms.
+          result: bob reads the latest write
+          highlight:
+            phrase: replica-1 and replica-2 are in both quorums
+            votes:
+              - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-1, replica-2] }
+              - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-1, replica-2] }
+        expect: [{ event: { kind: return, node: bob, result: pasta } }]
+      - when: { Write quorum w: 3, Read quorum r: 1 }
+        verdict:
+          at: { kind: return, node: bob }
+          text: replica-3 is in both quorums, so bob reads “pasta”. alice waits 210 ms, and bob waits 20 ms.
+          result: bob reads the latest write
+          highlight:
+            phrase: replica-3 is in both quorums
+            votes:
+              - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-3] }
+              - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-3] }
+        expect: [{ event: { kind: return, node: bob, result: pasta } }]
+      - when: { Write quorum w: 3, Read quorum r: 2 }
+        verdict:
+          at: { kind: return, node: bob }
+          text: replica-2 and replica-3 are in both quorums, so bob reads “pasta”. alice waits 210 ms, and bob waits 40 ms.
+          result: bob reads the latest write
+          highlight:
+            phrase: replica-2 and replica-3 are in both quorums
+            votes:
+              - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-2, replica-3] }
+              - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-2, replica-3] }
+        expect: [{ event: { kind: return, node: bob, result: pasta } }]
+      - when: { Write quorum w: 3, Read quorum r: 3 }
+        verdict:
+          at: { kind: return, node: bob }
+          text: All replicas are in both quorums, so bob reads “pasta”. alice waits 210 ms, and bob waits 60 ms.
+          result: bob reads the latest write
+          highlight:
+            phrase: All replicas are in both quorums
+            votes:
+              - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-1, replica-2, replica-3] }
+              - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-1, replica-2, replica-3] }
+        expect: [{ event: { kind: return, node: bob, result: pasta } }]
 
   quorum-majority:
     name: Overlapping quorums
@@ -460,8 +1122,38 @@ scenarios:
         - text: One.
           right: true
           reason: The other two replicas still form a quorum, for reads and for writes.
+          run:
+            label: Crash one replica
+            change:
+              faults:
+                - crash: { node: replica-2, at: 0ms }
+            verdict:
+              at: { kind: return, node: bob }
+              text: replica-1 and replica-3 form both quorums, so the write and the read succeed without replica-2.
+              result: bob reads the latest write
+              highlight:
+                phrase: replica-1 and replica-3 form both quorums
+                votes:
+                  - { at: { kind: quorum, node: alice, reached: true }, voters: [replica-1, replica-3] }
+                  - { at: { kind: quorum, node: bob, reached: true }, voters: [replica-1, replica-3] }
+            expect: [{ event: { kind: return, status: ok, count: 2 } }, { holds: fresh-read }]
         - text: Two.
           reason: The last replica may have the value, but one response is not a quorum.
+          run:
+            label: Crash two replicas
+            change:
+              faults:
+                - crash: { node: replica-2, at: 0ms }
+                - crash: { node: replica-3, at: 0ms }
+              until: 2.5s
+            verdict:
+              at: { kind: return, node: bob }
+              text: Only replica-1 responds, and a quorum needs two replicas. So alice’s write and bob’s read both time out.
+              result: no quorum
+              highlight:
+                phrase: Only replica-1 responds
+                events: [{ kind: deliver, type: Stored }, { kind: deliver, type: Value }]
+            expect: [{ event: { kind: return, status: unknown, count: 2 } }]
     rule: If w + r > n, every read shares one of the key’s n replicas with every acknowledged write.
     practice: "use majorities: 2 of 3 replicas tolerate one failure, and 3 of 5 tolerate two."
     cost: A request is as slow as the slowest replica of its quorum.
@@ -478,6 +1170,23 @@ scenarios:
         - text: It copies “pasta” to the others.
           right: true
           reason: The newest version wins, so even a failed write can take effect later.
+          run:
+            label: The write reaches only replica-1
+            change:
+              params: { timeout: 500ms }
+              faults:
+                - lose: { type: Put, to: replica-2 }
+                - lose: { type: Put, to: replica-3 }
+            verdict:
+              at: { kind: deliver, type: Repair, nth: 2 }
+              text: alice’s write times out, but replica-1 returns it as the newest version. So read repair copies “pasta” to the other replicas.
+              result: the failed write takes effect
+              highlight:
+                phrase: replica-1 returns it as the newest version
+                events: [{ kind: deliver, type: Value, from: replica-1 }]
+            expect:
+              - { event: { kind: return, node: alice, status: unknown } }
+              - { event: { kind: deliver, type: Repair, count: 2 } }
         - text: It deletes “pasta” from replica-1.
           reason: The client compares versions, and doesn’t count votes. A failed write is not rolled back.
         - text: It leaves all three unchanged.
@@ -486,6 +1195,21 @@ scenarios:
     rule: Read repair updates a stale replica only for the keys that are read. Other keys stay stale.
     practice: also compare whole replicas regularly (*anti-entropy*). In Cassandra, run `nodetool repair` on every node each week, or deleted data can reappear.
     cost: The comparison adds disk and network load.
+    try: Is replica-3 repaired if bob reads another key?
+    buttons:
+      - label: bob reads “lunch”
+        change:
+          workload:
+            - { at: 100ms, client: alice, op: put, args: { key: dinner, value: pasta } }
+            - { at: 1s, client: bob, op: get, args: { key: lunch } }
+        verdict:
+          at: { kind: deliver, type: Get, to: replica-3 }
+          text: bob reads only the key “lunch”, so no client notices that replica-3 lacks “pasta” in the key “dinner”.
+          result: replica-3 stays stale
+          highlight:
+            phrase: bob reads only the key “lunch”
+            events: [{ kind: deliver, type: Get, to: replica-3 }]
+        expect: [{ violated: replicas-converge }, { event: { kind: deliver, type: Repair, count: 0 } }]
     keyPoints:
       - read repair, разрешен конфликт при чтен, восстановлен при чтен, исправлен при чтен
       - $STALE, newer

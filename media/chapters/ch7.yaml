@@ -32,9 +32,32 @@ scenarios:
           reason: Only an atomic update has just two results, the old list and the new list. Nothing links these two writes.
         - text: Three lists.
           reason: That assumes that the writes reach the disk in order. But the sum can get there before the item.
+          run:
+            label: Only the sum reaches the disk
+            change:
+              faults:
+                - disk: { node: laptop, keep: [2] }
+                - crash: { node: laptop, after: { kind: disk, name: write list, nth: 2 }, restart: 100ms }
+            expect:
+              - { event: { kind: return, name: read, result: 'apples 100, pumpkin 200, broccoli 400, sum 650' } }
         - text: Four lists.
           right: true
           reason: Unsynced writes reach the disk in any order. The disk can have neither write, only the item, only the sum, or both.
+          run:
+            label: Only the sum reaches the disk
+            change:
+              faults:
+                - disk: { node: laptop, keep: [2] }
+                - crash: { node: laptop, after: { kind: disk, name: write list, nth: 2 }, restart: 100ms }
+            verdict:
+              text: Only the second write reaches the disk, so the list has the old item and the new sum. anna’s request times out.
+              result: old item, new sum
+              highlight:
+                phrase: Only the second write reaches the disk
+                events: [{ kind: disk, name: write list, nth: 2 }]
+                figure: [{ panel: 2, text: sum 650 }, { panel: 3, text: sum 650, result: true }]
+            expect:
+              - { event: { kind: return, name: read, result: 'apples 100, pumpkin 200, broccoli 400, sum 650' } }
       lastShown: { kind: disk, name: write list, nth: 2 }
       deciding: { kind: violation, name: sum-is-right }
       highlight: [{ kind: disk, name: write list }, { kind: disk, name: write list, nth: 2 }]
@@ -42,6 +65,17 @@ scenarios:
     practice: first save the old data in a synced *journal*. Or write a new file, sync it, rename it to the old name, and sync the directory.
     cost: Both methods write more data, and wait for several syncs.
     try: Turn on the journal. Which list remains?
+    outcomes:
+      - when: { Journal: on }
+        verdict:
+          at: { kind: return, name: read }
+          text: The journal has the old lines, so recovery restores the old list, with “pumpkin” and the sum 700. anna’s request times out.
+          result: the old list remains
+          highlight:
+            phrase: The journal has the old lines
+            events: [{ kind: disk, name: sync journal }]
+        expect:
+          - { event: { kind: return, name: read, result: 'apples 100, pumpkin 200, broccoli 400, sum 700' } }
     keyPoints:
       - overwrit page, in-place, перезапис страниц
       - $FAILURE
@@ -59,15 +93,62 @@ scenarios:
           reason: That is true of a write-ahead log, which has the new lines. This journal has only the old lines.
         - text: The sync of the updated list.
           reason: The new lines are then on the disk, but recovery would still find the journal and undo them.
+          run:
+            label: Crash after the sync of the list
+            change:
+              faults:
+                - crash: { node: laptop, after: { kind: disk, name: sync list }, restart: 100ms }
+            verdict:
+              at: { kind: return, name: read }
+              text: The new list is on the disk, but the journal still exists, so recovery restores the old lines. anna’s request times out.
+              result: the update is undone
+              highlight:
+                phrase: the journal still exists
+                events: [{ kind: restart }]
+                figure: [{ panel: 2, row: journal }, { panel: 3, text: pumpkin, result: true }]
+            expect:
+              - { event: { kind: return, name: read, result: 'apples 100, pumpkin 200, broccoli 400, sum 700' } }
         - text: The journal’s deletion.
           right: true
           reason: Recovery undoes the update whenever it finds a complete journal. So the update is final when the deletion is on the disk.
+          run:
+            label: Crash after the journal’s deletion
+            change:
+              faults:
+                - crash: { node: laptop, after: { kind: disk, name: sync /, nth: 2 }, restart: 100ms }
+            verdict:
+              at: { kind: return, name: read }
+              text: After the crash, the disk has the new list and no journal. So the new list stays, although anna’s request times out.
+              result: the update is committed
+              highlight:
+                phrase: the disk has the new list and no journal
+                events: [{ kind: disk, name: delete journal }, { kind: disk, name: sync /, nth: 2 }]
+                figure: [{ panel: 2, row: list }, { panel: 3, text: courgette, result: true }]
+            expect:
+              - { event: { kind: return, name: read, result: 'apples 100, courgette 150, broccoli 400, sum 650' } }
       lastShown: { kind: disk, name: write list, nth: 2 }
       deciding: { kind: restart }
       highlight: [{ kind: disk, name: write list }, { kind: disk, name: write list, nth: 2 }]
     rule: An atomic update has one *commit point*. Recovery undoes the update after a crash before that point, and keeps it after a later crash.
     practice: use SQLite, and run `PRAGMA synchronous=EXTRA` on each connection, so that the journal’s deletion is synced. Never delete a journal yourself.
     cost: Each update writes two files and waits for several syncs.
+    try: Does the journal still protect the list if it is not synced first?
+    buttons:
+      - label: Skip the journal’s sync
+        change:
+          params: { syncFirst: false }
+          faults:
+            - disk: { node: laptop, keep: [4] }
+            - crash: { node: laptop, after: { kind: disk, name: write list, nth: 2 }, restart: 100ms }
+        verdict:
+          at: { kind: return, name: read }
+          text: The power failure loses the unsynced journal, so recovery can’t undo the partial update. anna’s request times out.
+          result: new item, old sum
+          highlight:
+            phrase: the unsynced journal
+            events: [{ kind: crash }]
+            figure: [{ panel: 1, row: journal }, { panel: 3, text: sum 700, result: true }]
+        expect: [{ violated: sum-is-right }]
 
   transfer-naive:
     name: No isolation
@@ -82,6 +163,21 @@ scenarios:
         - text: A total of 180.
           right: true
           reason: If the whole transfer runs between his two reads, he gets the old 100 and the new 80.
+          run:
+            label: Transfer between bob’s reads
+            change:
+              workload:
+                - { at: 0ms, client: alice, op: transfer, args: { from: checking, to: savings, amount: 30 } }
+                - { at: 0ms, client: bob, op: total }
+              faults:
+                - delay: { type: Get, nth: 2, by: 80ms }
+            verdict:
+              text: Both writes happen between bob’s two reads, so he adds the old 100 and the new 80.
+              result: "180: the 30 are counted twice"
+              highlight:
+                phrase: Both writes happen between bob’s two reads
+                events: [{ kind: deliver, type: Put, nth: 1 }, { kind: deliver, type: Put, nth: 2 }]
+            expect: [{ event: { kind: return, node: bob, result: 180 } }]
         - text: A total of 210.
           reason: He can count the 30 once in each account, but not a third time.
       highlight: [{ kind: deliver, type: Get }, { kind: deliver, type: Get, nth: 2 }]
@@ -89,6 +185,29 @@ scenarios:
     practice: keep values that change together under one key, and update it atomically. Or read and write them in serializable transactions.
     cost: Concurrent writers must then wait or retry.
     try: Find the times at which bob’s total is wrong.
+    outcomes:
+      - when: { bob reads at: 0ms..15ms }
+        verdict:
+          at: { kind: return, node: bob }
+          text: bob reads each account before alice changes it, so his total is correct this time.
+          result: 100 + 50 = 150
+          highlight:
+            phrase: bob reads each account before alice changes it
+            events: [{ kind: deliver, type: Value, nth: 1 }, { kind: deliver, type: Value, nth: 2 }]
+        expect: [{ event: { kind: return, node: bob, result: 150 } }]
+      - when: { bob reads at: 20ms..55ms }
+        like: transfer-naive
+        append: false
+        expect: [{ event: { kind: return, node: bob, result: 120 } }]
+      - when: { bob reads at: 60ms..150ms }
+        verdict:
+          at: { kind: return, node: bob }
+          text: bob reads each account after alice has changed it, so his total is correct this time.
+          result: 70 + 80 = 150
+          highlight:
+            phrase: bob reads each account after alice has changed it
+            events: [{ kind: deliver, type: Value, nth: 1 }, { kind: deliver, type: Value, nth: 2 }]
+        expect: [{ event: { kind: return, node: bob, result: 150 } }]
     keyPoints:
       - isolation means, изоляция означа
       - concurren, halfway, конкурент, параллельн, одновремен
@@ -104,6 +223,24 @@ scenarios:
         - text: The two new balances.
           right: true
           reason: Writing 70 twice has the same effect as writing it once, so she can repeat both writes.
+          run:
+            label: Log the two new balances
+            change:
+              params: { write: saga }
+              workload:
+                - { at: 0ms, client: alice, op: transfer, args: { from: checking, to: savings, amount: 30 } }
+                - { at: 560ms, client: bob, op: total }
+              until: 700ms
+            verdict:
+              at: { kind: return, node: bob }
+              text: After her restart, alice writes 70 again, and then 80, so no money is lost. bob reads later, and gets 150 this time.
+              result: the transfer is complete
+              highlight:
+                phrase: writes 70 again, and then 80
+                events: [{ kind: deliver, type: Put, nth: 4 }, { kind: deliver, type: Put, nth: 6 }]
+            expect:
+              - { event: { kind: return, node: bob, result: 150 } }
+              - { holds: transfer-all-or-nothing }
         - text: The amount and the accounts.
           reason: She doesn’t know whether her first write took effect, so she could subtract 30 twice.
         - text: The amount and each finished write.
@@ -112,6 +249,25 @@ scenarios:
     rule: Without atomicity, a crash between two writes leaves half of a change permanently. A log can complete the change, but doesn’t isolate it.
     practice: use the store’s transactions for both writes and reads, such as `TransactWriteItems` and `TransactGetItems` in DynamoDB.
     cost: DynamoDB charges twice as much for these requests.
+    try: Does a log protect bob if he reads while alice is down?
+    buttons:
+      - label: Add a log, and read early
+        change:
+          params: { write: saga }
+          workload:
+            - { at: 0ms, client: alice, op: transfer, args: { from: checking, to: savings, amount: 30 } }
+            - { at: 130ms, client: bob, op: total }
+        verdict:
+          text: bob reads while alice is down, so his total is 120. Her log completes the transfer later, but doesn’t isolate it.
+          result: bob sees half a transfer
+          highlight:
+            phrase: bob reads while alice is down
+            events:
+              - { kind: deliver, type: Value, to: bob, nth: 1 }
+              - { kind: deliver, type: Value, to: bob, nth: 2 }
+        expect:
+          - { event: { kind: return, node: bob, result: 120 } }
+          - { holds: transfer-all-or-nothing }
     keyPoints:
       - atomicity, атомарност
       - $ABORT, all or nothing, halfway, partial, все или ничего, частичн
@@ -129,6 +285,9 @@ scenarios:
         - text: Read again until no key changes.
           right: true
           reason: If two rounds of reads return the same versions, those values existed together.
+          run:
+            controls: { Double collect: on }
+            expect: [{ event: { kind: return, node: bob, result: 150 } }]
         - text: Send both reads in parallel.
           reason: They can still arrive at different times, with the whole transfer between them.
       highlight: [{ kind: deliver, type: Get }, { kind: deliver, type: Get, nth: 2 }]
@@ -136,6 +295,22 @@ scenarios:
     practice: "read accounts and records until two rounds have the same versions: a *double collect*."
     cost: Under constant writes, it may never finish.
     try: Turn on the double collect, and count bob’s rounds.
+    outcomes:
+      - when: { Double collect: on }
+        verdict:
+          at: { kind: return, node: bob }
+          text: bob needs three rounds. The first mixes old and new balances, but the second and third are equal, so he returns 150.
+          result: 70 + 80 = 150
+          highlight:
+            phrase: the second and third are equal
+            events:
+              - { kind: deliver, type: Value, nth: 4 }
+              - { kind: deliver, type: Value, nth: 5 }
+              - { kind: deliver, type: Value, nth: 6 }
+              - { kind: deliver, type: Value, nth: 7 }
+        expect:
+          - { event: { kind: return, node: bob, result: 150 } }
+          - { event: { kind: deliver, type: Get, count: 7 } }
 
   transfer-rolled-back:
     name: Client crash
@@ -148,6 +323,22 @@ scenarios:
         - text: She commits with a conditional write.
           right: true
           reason: This compare-and-set fails if bob has changed the record.
+          run:
+            label: alice is only paused
+            change:
+              faults:
+                - pause: { node: alice, at: 55ms, for: 205ms }
+              until: 500ms
+            verdict:
+              at: { kind: deliver, type: Conflict }
+              text: bob sets the record to “aborted” during alice’s pause, so her conditional commit fails, and no money moves.
+              result: alice’s commit is rejected
+              highlight:
+                phrase: bob sets the record to “aborted”
+                events: [{ kind: deliver, type: CompareAndSet, from: bob }]
+            expect:
+              - { event: { kind: return, node: alice, status: fail } }
+              - { holds: transfer-all-or-nothing }
         - text: She reads the record before she commits.
           reason: bob’s abort can arrive between her read and her write.
         - text: She has a shorter timeout than bob.
@@ -156,6 +347,29 @@ scenarios:
     rule: After a crash, the transaction record decides. Any client can complete a committed transaction, or abort a pending one.
     practice: change the record only if it is still “pending”, in one atomic step (*compare-and-set*). Abort a pending transaction after a timeout.
     cost: Until then, the intents block other writers.
+    try: What does bob do with the intents if alice crashes after her commit?
+    buttons:
+      - label: Crash after the commit
+        change:
+          faults:
+            - crash: { node: alice, at: 75ms }
+          workload:
+            - { at: 0ms, client: alice, op: transfer, args: { from: checking, to: savings, amount: 30 } }
+            - { at: 100ms, client: bob, op: total }
+          until: 500ms
+        verdict:
+          at: { kind: deliver, type: CompareAndSet, from: bob, nth: 2 }
+          text: The transaction record is committed before alice crashes, so bob applies both intents. His total is 150.
+          result: bob completes the transfer
+          highlight:
+            phrase: The transaction record is committed
+            events:
+              - { kind: deliver, type: CompareAndSet, from: alice, nth: 3 }
+              - { kind: deliver, type: Value, nth: 5 }
+        expect:
+          - { event: { kind: return, node: bob, result: 150 } }
+          - { holds: no-intent-left }
+          - { holds: transfer-all-or-nothing }
 
   photos-output-not-synced:
     name: Directory sync missing
@@ -177,6 +391,16 @@ scenarios:
     practice: sync the copy, rename it, and sync its directory. Only then delete the original.
     cost: Each file waits for two syncs.
     try: Turn on the sync. Which file survives the power failure?
+    outcomes:
+      - when: { Sync the output directory: on }
+        verdict:
+          at: { kind: return, name: count }
+          text: The directory “output” is synced before the original is deleted, so the copy output/p1 survives the power failure.
+          result: the copy survives
+          highlight:
+            phrase: The directory “output” is synced
+            events: [{ kind: disk, name: sync output/ }]
+        expect: [{ event: { kind: return, name: count, result: 3 } }]
 
   photos-fresh-names:
     name: Duplicate output
@@ -193,9 +417,37 @@ scenarios:
         - text: Give the copy the name of the photo.
           right: true
           reason: Every attempt then writes the same file. A separate log can’t change atomically with the copy.
+          run:
+            label: Name the copy after the photo
+            change:
+              params: { method: part-and-rename, names: same }
+            verdict:
+              at: { kind: return, name: count }
+              text: The retry finds the copy under the name of the photo, so it makes no second copy.
+              result: no second copy
+              highlight:
+                phrase: the copy under the name of the photo
+                events: [{ kind: restart }]
+                figure: [{ panel: 1, row: output/p1 }, { panel: 2, text: marked, result: true }]
+            expect: [{ holds: one-copy-each }]
     rule: Writing a result and deleting its input are two steps. After a crash between them, the work runs again.
     practice: derive a result’s name from its input, not from a sequence, the time or a random ID.
     cost: Each input needs a unique name that never changes.
+    try: Is it safer to delete the original before writing the copy?
+    buttons:
+      - label: Delete the original first
+        change:
+          params: { method: remove-first }
+          faults:
+            - disk: { node: counter, keep: all }
+            - crash: { node: counter, after: { kind: disk, name: delete input/p1 }, restart: 100ms }
+        verdict:
+          text: The power fails after the deletion, but before the copy exists. So there is no duplicate, but the photo is lost.
+          result: the photo is lost
+          highlight:
+            phrase: the deletion
+            events: [{ kind: disk, name: delete input/p1 }]
+        expect: [{ violated: no-photo-lost }]
 
   photos-same-names:
     name: Idempotent recovery
@@ -217,6 +469,25 @@ scenarios:
     rule: If recovery repeats unfinished work, and that work is *idempotent*, each input has exactly one result.
     practice: give a result its final name only when it is complete and synced. Sync its directory, and delete the input last.
     cost: Other effects, such as adding to a total, can still happen twice.
+    try: Is the retry still safe if the service also adds the birds to a total?
+    buttons:
+      - label: Keep a total
+        change:
+          params: { runningTotal: true }
+          faults:
+            - disk: { node: counter, keep: none }
+            - crash: { node: counter, before: { kind: disk, name: delete input/p1 }, restart: 100ms }
+        verdict:
+          at: { kind: return, name: count }
+          text: The retry makes no second copy, but it adds the 3 birds to the total again, because an addition is not idempotent.
+          result: 6 birds instead of 3
+          highlight:
+            phrase: adds the 3 birds to the total again
+            events:
+              - { kind: disk, name: write output/total, nth: 1 }
+              - { kind: disk, name: write output/total, nth: 2 }
+            figure: [{ row: output/total }]
+        expect: [{ event: { kind: return, name: count, result: 6 } }, { holds: one-copy-each }]
 
   isolation-dirty-read:
     name: Dirty read
@@ -233,12 +504,27 @@ scenarios:
         - text: Rows need extra storage.
           right: true
           reason: PostgreSQL keeps both 10 and 101. Until alice commits, other readers get 10 without waiting.
+          run:
+            controls: { Read committed: on }
+            expect:
+              - { event: { kind: return, node: bob, result: '10', count: 2 } }
+              - { event: { kind: deliver, type: Wait, count: 0 } }
       lastShown: { kind: return, node: bob, nth: 2 }
       highlight: [{ kind: deliver, type: Update }]
     rule: A *dirty read* returns an uncommitted write, which may still be undone. The level *read committed* prevents it.
     practice: use at least this level, so avoid `NOLOCK` in SQL Server.
     cost: The database must then keep two versions of a row, or block readers.
     try: Turn on read committed. Which price does bob read first?
+    outcomes:
+      - when: { Read committed: on }
+        verdict:
+          at: { kind: return, node: bob }
+          text: The database keeps the committed price 10 beside alice’s uncommitted 101, so bob reads 10 without waiting.
+          result: bob reads committed 10
+          highlight:
+            phrase: the committed price 10
+            events: [{ kind: deliver, type: Done, node: bob }]
+        expect: [{ event: { kind: return, node: bob, result: '10', count: 2 } }]
     keyPoints:
       - dirty read, грязн чтен
       - uncommit, not commit, n't commit, only commit, незафиксир, незакоммич, не зафиксир, не закоммич, только зафиксир, незаверш
@@ -254,6 +540,23 @@ scenarios:
         - text: alice reads both rows in one SELECT.
           right: true
           reason: At this level, each statement sees the data that was committed when that statement began.
+          run:
+            label: Read both rows in one statement
+            change:
+              workload:
+                - { at: 30ms, client: bob, op: update, args: { where: checking, to: '-30' } }
+                - { at: 45ms, client: alice, op: read, args: { where: all } }
+                - { at: 60ms, client: bob, op: update, args: { where: savings, to: '+30' } }
+                - { at: 90ms, client: bob, op: commit }
+                - { at: 150ms, client: alice, op: commit }
+            verdict:
+              at: { kind: return, node: alice }
+              text: One statement reads both rows at one moment, so alice’s total is correct, even in the middle of bob’s transfer.
+              result: 100 + 50 = 150
+              highlight:
+                phrase: One statement reads both rows
+                events: [{ kind: deliver, type: Read }, { kind: deliver, type: Done, node: alice }]
+            expect: [{ event: { kind: return, result: 'checking 100, savings 50' } }]
         - text: bob writes both rows in one UPDATE.
           reason: His writes already become visible together. His commit could still fall between her reads.
         - text: alice makes her transaction READ ONLY.
@@ -263,6 +566,18 @@ scenarios:
     practice: use *snapshot isolation*, which gives all reads of a transaction one view. In PostgreSQL, one plain `SELECT` also has one view.
     cost: The database must keep old versions for that view.
     try: Turn on snapshot isolation. What does alice read in “savings”?
+    outcomes:
+      - when: { Snapshot isolation: on }
+        verdict:
+          at: { kind: return, node: alice, nth: 2 }
+          text: alice reads both accounts from the same snapshot, so she gets the old 50 in “savings”, and her total is correct.
+          result: 100 + 50 = 150
+          highlight:
+            phrase: from the same snapshot
+            events:
+              - { kind: deliver, type: Done, node: alice }
+              - { kind: deliver, type: Done, node: alice, nth: 2 }
+        expect: [{ event: { kind: return, node: alice, result: '50' } }]
     keyPoints:
       - read skew, nonrepeatable, non repeatable, асимметри чтен, неповторя
       - account, balance, different, inconsisten, счет, баланс, разн, несогласован
@@ -285,6 +600,25 @@ scenarios:
     rule: With *snapshot isolation*, all reads of a transaction see one moment. Readers and writers don’t block each other.
     practice: run reports and backups at this level, which PostgreSQL calls `REPEATABLE READ`.
     cost: A long transaction delays the removal of old versions.
+    try: What does alice see if she starts after bob’s writes, but before his commit?
+    buttons:
+      - label: Start alice later
+        change:
+          workload:
+            - { at: 30ms, client: bob, op: update, args: { where: checking, to: '-30' } }
+            - { at: 60ms, client: bob, op: update, args: { where: savings, to: '+30' } }
+            - { at: 75ms, client: alice, op: read, args: { where: checking } }
+            - { at: 90ms, client: bob, op: commit }
+            - { at: 120ms, client: alice, op: read, args: { where: savings } }
+            - { at: 150ms, client: alice, op: commit }
+        verdict:
+          at: { kind: return, node: alice, nth: 2 }
+          text: alice takes her snapshot before bob commits, so she sees neither of his writes, even after his commit.
+          result: 100 + 50 = 150
+          highlight:
+            phrase: alice takes her snapshot before bob commits
+            events: [{ kind: deliver, type: Read }, { kind: deliver, type: Commit, from: bob }]
+        expect: [{ holds: no-read-skew }, { event: { kind: return, node: alice, result: '50' } }]
     keyPoints:
       - snapshot isolation, изоляц снимк
       - consistent snapshot, start of, point in time, согласованн сним, момент, начал транзакц
@@ -304,11 +638,43 @@ scenarios:
         - text: It would write 44.
           right: true
           reason: The database computes the value when it has the lock, so it adds 1 to alice’s 43.
+          run:
+            label: bob adds 1 in the database
+            change:
+              workload:
+                - { at: 0ms, client: alice, op: read, args: { where: likes } }
+                - { at: 40ms, client: alice, op: update, args: { where: likes, to: { readPlus: 1 } } }
+                - { at: 50ms, client: bob, op: update, args: { where: likes, to: '+1' } }
+                - { at: 80ms, client: alice, op: commit }
+                - { at: 130ms, client: bob, op: commit }
+                - { at: 160ms, client: alice, op: read, args: { where: likes } }
+            verdict:
+              at: { kind: return, name: read, nth: 2 }
+              text: bob’s statement waits for alice’s commit, and then adds 1 to her 43, so both increments count.
+              result: the counter is 44
+              highlight:
+                phrase: bob’s statement waits for alice’s commit
+                events:
+                  - { kind: deliver, type: Update, from: bob }
+                  - { kind: deliver, type: Commit, from: alice }
+            expect: [{ event: { kind: return, result: '44' } }]
       highlight: [{ kind: deliver, type: Update, from: bob }]
     rule: "Read committed permits a *lost update*: two transactions read one value, and the second write overwrites the first."
     practice: write `SET likes = likes + 1`. Or use snapshot isolation, which is `REPEATABLE READ` in PostgreSQL, but not in MySQL.
     cost: The second writer then waits. With snapshot isolation, it must also retry.
     try: Turn on snapshot isolation. Which client must now retry?
+    outcomes:
+      - when: { Snapshot isolation: on }
+        verdict:
+          at: { kind: deliver, type: Aborted }
+          text: alice commits a change to “likes” after bob’s snapshot, so the database aborts his transaction. He must retry.
+          result: bob must retry
+          highlight:
+            phrase: alice commits a change to “likes”
+            events:
+              - { kind: deliver, type: Update, from: alice }
+              - { kind: deliver, type: Commit, from: alice }
+        expect: [{ holds: no-lost-update }, { event: { kind: deliver, type: Aborted, to: bob } }]
     keyPoints:
       - lost update, потер обновлен
       - read modif, counter, overwrit, clobber, счетчик, перезапис, чтен изменен, затира
@@ -323,9 +689,53 @@ scenarios:
       choices:
         - text: Count the doctors again before the commit.
           reason: The second read uses the same snapshot, so each doctor still sees the other on call.
+          run:
+            label: Count the doctors again
+            change:
+              workload:
+                - { at: 0ms, client: anna, op: read, args: { where: = on call } }
+                - { at: 10ms, client: ben, op: read, args: { where: = on call } }
+                - { at: 40ms, client: anna, op: update, args: { where: anna, to: at home }, ifRead: { minRows: 2 } }
+                - { at: 50ms, client: ben, op: update, args: { where: ben, to: at home }, ifRead: { minRows: 2 } }
+                - { at: 80ms, client: anna, op: read, args: { where: = on call } }
+                - { at: 90ms, client: ben, op: read, args: { where: = on call } }
+                - { at: 120ms, client: anna, op: commit }
+                - { at: 150ms, client: ben, op: commit }
+            verdict:
+              text: Each second read uses the old snapshot, so each doctor still sees the other on call, and both commit.
+              result: no doctor is on call
+              highlight:
+                phrase: Each second read uses the old snapshot
+                events:
+                  - { kind: deliver, type: Done, node: anna, nth: 3 }
+                  - { kind: deliver, type: Done, node: ben, nth: 3 }
+            expect: [{ violated: no-write-skew }]
         - text: Increment a counter of schedule changes.
           right: true
           reason: Both then write the same row, so the second writer aborts. This is called materializing the conflict.
+          run:
+            label: Increment a counter of changes
+            change:
+              params: { rows: 'anna=on call, ben=on call, changes=0' }
+              workload:
+                - { at: 0ms, client: anna, op: read, args: { where: = on call } }
+                - { at: 10ms, client: ben, op: read, args: { where: = on call } }
+                - { at: 40ms, client: anna, op: update, args: { where: anna, to: at home }, ifRead: { minRows: 2 } }
+                - { at: 50ms, client: ben, op: update, args: { where: ben, to: at home }, ifRead: { minRows: 2 } }
+                - { at: 80ms, client: anna, op: update, args: { where: changes, to: '+1' } }
+                - { at: 90ms, client: ben, op: update, args: { where: changes, to: '+1' } }
+                - { at: 120ms, client: anna, op: commit }
+                - { at: 150ms, client: ben, op: commit }
+            verdict:
+              at: { kind: deliver, type: Aborted }
+              text: Both transactions write the row “changes”, so the database aborts the second writer, and ben stays on call.
+              result: ben stays on call
+              highlight:
+                phrase: Both transactions write the row “changes”
+                events:
+                  - { kind: deliver, type: Update, from: anna, nth: 2 }
+                  - { kind: deliver, type: Update, from: ben, nth: 2 }
+            expect: [{ holds: no-write-skew }, { event: { kind: deliver, type: Aborted, to: ben } }]
         - text: Check the version of the updated row.
           reason: No other transaction has changed that row, so both checks succeed.
       highlight: [{ kind: deliver, type: Update, from: anna }, { kind: deliver, type: Update, from: ben }]
@@ -333,6 +743,11 @@ scenarios:
     practice: run all transactions at the strictest level, `SERIALIZABLE`. If the condition depends only on existing rows, you can instead lock them with `SELECT … FOR UPDATE`.
     cost: Transactions then wait or abort more often.
     try: Turn on serializable isolation. Which doctor stays on call?
+    outcomes:
+      - when: { Serializable isolation: on }
+        like: isolation-write-skew-prevented
+        append: false
+        expect: [{ holds: no-write-skew }, { event: { kind: deliver, type: Aborted, to: ben } }]
 
   isolation-phantom:
     name: Phantom
@@ -345,6 +760,22 @@ scenarios:
         - text: No inserts into this table.
           right: true
           reason: FOR UPDATE locks the rows that the search returns. A row that doesn’t exist yet has no lock.
+          run:
+            label: Search with FOR UPDATE
+            change:
+              workload:
+                - { at: 0ms, client: alice, op: read-for-update, args: { where: = noon } }
+                - { at: 30ms, client: bob, op: insert, args: { row: choir, to: noon } }
+                - { at: 60ms, client: bob, op: commit }
+                - { at: 90ms, client: alice, op: read, args: { where: = noon } }
+                - { at: 120ms, client: alice, op: commit }
+            verdict:
+              text: alice’s first search returns no row, so it locks nothing. bob inserts without waiting, and her second search finds his row.
+              result: still a phantom
+              highlight:
+                phrase: alice’s first search returns no row
+                events: [{ kind: deliver, type: Read }, { kind: deliver, type: Done, node: alice }]
+            expect: [{ violated: no-phantom }, { event: { kind: deliver, type: Wait, count: 0 } }]
         - text: The inserts for noon.
           reason: That needs a lock on the search condition. MySQL locks such ranges at REPEATABLE READ, but PostgreSQL doesn’t.
         - text: All inserts into this table.
@@ -354,6 +785,18 @@ scenarios:
     practice: use snapshot isolation if a transaction only reads.
     cost: A snapshot hides the new row, but doesn’t stop the insert.
     try: Turn on snapshot isolation. What does alice’s second search return?
+    outcomes:
+      - when: { Snapshot isolation: on }
+        verdict:
+          at: { kind: return, node: alice, nth: 2 }
+          text: Both searches use the same snapshot, so the second also finds no booking, although bob’s insert has committed.
+          result: the same result twice
+          highlight:
+            phrase: Both searches use the same snapshot
+            events:
+              - { kind: deliver, type: Done, node: alice }
+              - { kind: deliver, type: Done, node: alice, nth: 2 }
+        expect: [{ event: { kind: return, result: nothing, count: 2 } }]
     keyPoints:
       - phantom, фантом
       - result, search, new row, результат, поиск, нов строк, набор строк
@@ -373,11 +816,45 @@ scenarios:
         - text: A unique index on the time.
           right: true
           reason: The index also checks rows outside the snapshot. bob’s insert would wait, and fail when alice commits.
+          run:
+            label: Make the time a unique key
+            change:
+              params: { rows: '9:00=standup' }
+              workload:
+                - { at: 0ms, client: alice, op: read, args: { where: '15:00' } }
+                - { at: 10ms, client: bob, op: read, args: { where: '15:00' } }
+                - { at: 40ms, client: alice, op: insert, args: { row: '15:00', to: demo } }
+                - { at: 50ms, client: bob, op: insert, args: { row: '15:00', to: retro } }
+                - { at: 80ms, client: alice, op: commit }
+            verdict:
+              at: { kind: deliver, type: Aborted }
+              text: Both inserts use the unique key 15:00, so bob’s insert waits, and fails when alice commits.
+              result: only alice’s booking remains
+              highlight:
+                phrase: Both inserts use the unique key 15:00
+                events:
+                  - { kind: deliver, type: Insert, from: alice }
+                  - { kind: deliver, type: Insert, from: bob }
+            expect:
+              - { event: { kind: deliver, type: Wait, to: bob } }
+              - { event: { kind: return, node: bob, result: duplicate key } }
       highlight: [{ kind: deliver, type: Insert, from: alice }, { kind: deliver, type: Insert, from: bob }]
     rule: A search in a snapshot can’t prove that a row is absent, so two transactions can both insert it.
     practice: use a unique constraint, or PostgreSQL’s exclusion constraint for overlapping times. Otherwise run all transactions at `SERIALIZABLE`.
     cost: The application must handle the rejection.
     try: Turn on serializable isolation. Which booking remains?
+    outcomes:
+      - when: { Serializable isolation: on }
+        verdict:
+          at: { kind: deliver, type: Aborted }
+          text: Each insert matches the other client’s search. alice commits first, so her “demo” remains, and the database aborts bob.
+          result: only alice’s booking remains
+          highlight:
+            phrase: Each insert matches the other client’s search
+            events:
+              - { kind: deliver, type: Insert, from: alice }
+              - { kind: deliver, type: Insert, from: bob }
+        expect: [{ holds: no-write-skew }, { event: { kind: deliver, type: Aborted, to: bob } }]
     keyPoints:
       - booking, meeting room, бронир, переговорн
       - conflicting, same room, same time, overlap, double, одно время, пересека, двойн, конфликтующ
@@ -395,12 +872,45 @@ scenarios:
         - text: Both take exclusive locks to read.
           right: true
           reason: With FOR UPDATE, ben’s read waits until anna commits. He then sees that he must stay.
+          run:
+            label: Read with exclusive locks
+            change:
+              workload:
+                - { at: 0ms, client: anna, op: read-for-update, args: { where: = on call } }
+                - { at: 10ms, client: ben, op: read-for-update, args: { where: = on call } }
+                - { at: 40ms, client: anna, op: update, args: { where: anna, to: at home }, ifRead: { minRows: 2 } }
+                - { at: 50ms, client: ben, op: update, args: { where: ben, to: at home }, ifRead: { minRows: 2 } }
+                - { at: 80ms, client: anna, op: commit }
+                - { at: 90ms, client: ben, op: commit }
+            verdict:
+              at: { kind: return, node: ben }
+              text: ben’s read waits for anna’s exclusive locks, so there is no deadlock. He then reads that only he is on call, and stays.
+              result: ben stays, without an abort
+              highlight:
+                phrase: ben’s read waits for anna’s exclusive locks
+                events: [{ kind: deliver, type: Read, from: ben }, { kind: deliver, type: Wait }]
+            expect:
+              - { event: { kind: deliver, type: Aborted, count: 0 } }
+              - { event: { kind: return, node: ben, result: ben } }
         - text: Both wait longer for their locks.
           reason: Each keeps the shared locks while waiting, so no wait is long enough.
       highlight: [{ kind: deliver, type: Update, from: anna }, { kind: deliver, type: Update, from: ben }]
     rule: "*Two-phase locking* makes transactions *serializable*: as if they ran one at a time. Readers and writers block each other."
     practice: use `SERIALIZABLE` for all transactions in MySQL or SQL Server. Keep a check and its write in one short transaction, and retry it after a deadlock.
     cost: One slow transaction delays many others.
+    try: Turn on serial execution. Is there still a deadlock?
+    outcomes:
+      - when: { Serial execution: on }
+        verdict:
+          at: { kind: return, node: ben }
+          text: ben’s transaction waits until anna commits, so there is no deadlock. He then reads that only he is on call, and stays.
+          result: ben stays, without an abort
+          highlight:
+            phrase: ben’s transaction waits until anna commits
+            events: [{ kind: deliver, type: Wait }, { kind: deliver, type: Commit, from: anna }]
+        expect:
+          - { event: { kind: deliver, type: Aborted, count: 0 } }
+          - { event: { kind: return, node: ben, result: ben } }
     keyPoints:
       - two phase lock, 2pl, двухфазн блокиров
       - shared, exclusive, block reader, deadlock, разделяем, эксклюзив, монопольн, взаимн блокир, взаимоблок
@@ -416,6 +926,25 @@ scenarios:
         - text: Accept it, with the stale read.
           right: true
           reason: The result is the same as if ben had run before anna.
+          run:
+            label: ben only reads
+            change:
+              workload:
+                - { at: 0ms, client: anna, op: read, args: { where: = on call } }
+                - { at: 10ms, client: ben, op: read, args: { where: = on call } }
+                - { at: 40ms, client: anna, op: update, args: { where: anna, to: at home }, ifRead: { minRows: 2 } }
+                - { at: 80ms, client: anna, op: commit }
+                - { at: 90ms, client: ben, op: commit }
+            verdict:
+              at: { kind: return, node: ben, name: commit }
+              text: ben only reads, so the result is the same as if he had run before anna. The database accepts both commits.
+              result: ben commits
+              highlight:
+                phrase: ben only reads
+                events: [{ kind: deliver, type: Done, node: ben }]
+            expect:
+              - { event: { kind: return, name: commit, status: ok, count: 2 } }
+              - { holds: serializable }
         - text: Reject it, for the stale read.
           reason: His read is correct in the order “ben, then anna”. The serial order need not be the order of the commits.
         - text: Delay it, and repeat the read.
@@ -424,6 +953,27 @@ scenarios:
     rule: "*Serializable snapshot isolation* (SSI) blocks no reader. It aborts a transaction whose commit could break serializability."
     practice: use PostgreSQL’s `SERIALIZABLE` for all transactions. After an abort (error 40001), wait a short random time, and retry the whole transaction.
     cost: With many conflicts, much work is repeated.
+    try: Can ben go home if he retries his transaction?
+    buttons:
+      - label: ben retries
+        change:
+          also:
+            workload:
+              - { at: 140ms, client: ben, op: read, args: { where: = on call } }
+              - { at: 170ms, client: ben, op: update, args: { where: ben, to: at home }, ifRead: { minRows: 2 } }
+              - { at: 200ms, client: ben, op: commit }
+        verdict:
+          at: { kind: return, node: ben, result: ben }
+          text: After the abort, ben’s retry reads a new snapshot, in which only he is on call. So he updates nothing.
+          result: ben stays on call
+          highlight:
+            phrase: ben’s retry reads a new snapshot
+            events:
+              - { kind: deliver, type: Read, from: ben, nth: 2 }
+              - { kind: deliver, type: Done, node: ben, nth: 3 }
+        expect:
+          - { event: { kind: return, node: ben, result: ben } }
+          - { event: { kind: deliver, type: Update, from: ben, count: 1 } }
     keyPoints:
       - ssi, serializable snapshot, сериализуем изоляц снимк
       - $ABORT, detect, обнаруж

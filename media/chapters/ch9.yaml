@@ -30,10 +30,38 @@ scenarios:
         - text: Each read goes to the leader.
           right: true
           reason: All operations then use one copy. Two followers apply a write at different times, even if the writer waits for both.
+          run:
+            label: Read from the leader
+            change:
+              params: { readFrom: leader }
+            verdict:
+              at: { kind: return, node: dave }
+              text: bob and dave both read from the leader, so the lag of follower-1 doesn’t matter.
+              result: dave also reads “B7”
+              highlight:
+                phrase: bob and dave both read from the leader
+                events: [{ kind: deliver, type: Read, from: bob }, { kind: deliver, type: Read, from: dave }]
+            expect: [{ linearizable: kv }]
     rule: A *linearizable* store behaves like a single copy. After a write or read has returned, no later read by any client gets an older value.
     practice: read from the leader when a decision needs the latest value.
     cost: That adds load to the leader, and a failover can still cause stale reads.
     try: Find the longest lag that dave doesn’t notice.
+    outcomes:
+      - when: { Replication lag of follower-1: 10ms..80ms }
+        verdict:
+          at: { kind: return, node: dave }
+          text: “B7” reaches follower-1 before dave’s read, so he gets the same value as bob this time.
+          result: dave also reads “B7”
+          highlight:
+            phrase: “B7” reaches follower-1 before dave’s read
+            events:
+              - { kind: deliver, type: Replicate, to: follower-1 }
+              - { kind: deliver, type: Read, from: dave }
+        expect: [{ linearizable: kv }]
+      - when: { Replication lag of follower-1: 90ms..150ms }
+        like: later-reader-sees-less
+        append: false
+        expect: [{ notLinearizable: kv }]
     keyPoints:
       - linearizab, линеаризуем
       - one copy, single copy, recency, most recent, subsequent read, одна копи, одной копи, единствен копи, последующ чтен, свеж, актуальн
@@ -52,6 +80,26 @@ scenarios:
         - text: It starts before alice’s response.
           right: true
           reason: Its point can then come before those of bob and alice, because neither had a response when it started.
+          run:
+            label: carol reads before alice’s response
+            change:
+              workload:
+                - { at: 0ms, client: alice, op: put, args: { key: gate, value: B7 } }
+                - { at: 0ms, client: carol, op: get, args: { key: gate } }
+                - { at: 25ms, client: carol, op: get, args: { key: gate } }
+                - { at: 60ms, client: bob, op: cas, args: { key: gate, from: B7, to: C2 } }
+                - { at: 75ms, client: alice, op: get, args: { key: gate } }
+                - { at: 120ms, client: carol, op: get, args: { key: gate } }
+            verdict:
+              at: { kind: return, node: carol, nth: 3 }
+              text: carol’s last read starts before alice’s response, so its linearization point can come before bob’s change. “B7” is valid this time.
+              result: “B7” fits the order
+              highlight:
+                phrase: carol’s last read starts before alice’s response
+                events:
+                  - { kind: deliver, type: Read, from: carol, nth: 3 }
+                  - { kind: deliver, type: Value, node: alice }
+            expect: [{ linearizable: kv }, { event: { kind: return, node: carol, result: B7, count: 2 } }]
         - text: Its client has not yet seen “C2”.
           reason: That is enough for monotonic reads. Linearizability needs one order for all clients.
       lastShown: { kind: return, node: alice, nth: 2 }
@@ -60,6 +108,29 @@ scenarios:
     practice: record the start, end and result of each operation in a test, and search for a valid order.
     cost: A test checks only its own runs.
     try: Shorten the delay until carol’s last read fits the order.
+    outcomes:
+      - when: { Replication delay of “C2”: 10ms..70ms }
+        verdict:
+          at: { kind: return, node: carol, nth: 3 }
+          text: “C2” reaches the follower before carol’s last read, so one order explains all results this time.
+          result: carol also reads “C2”
+          highlight:
+            phrase: “C2” reaches the follower before carol’s last read
+            events:
+              - { kind: deliver, type: Replicate, nth: 2 }
+              - { kind: deliver, type: Read, from: carol, nth: 3 }
+        expect: [{ linearizable: kv }]
+      - when: { Replication delay of “C2”: 80ms..150ms }
+        verdict:
+          at: { kind: return, node: carol, nth: 3 }
+          text: carol’s last read reaches the follower before “C2”. alice has already read “C2”, so no order explains carol’s “B7”.
+          result: "stale: alice has already read “C2”"
+          highlight:
+            phrase: carol’s last read reaches the follower before “C2”
+            events:
+              - { kind: deliver, type: Replicate, nth: 2 }
+              - { kind: deliver, type: Read, from: carol, nth: 3 }
+        expect: [{ notLinearizable: kv }]
     keyPoints:
       - take effect atomic, atomically flip, valid sequen, linearization point, subsequent read, following read, точк линеариз, последующ чтен
       - lineariz, линеариз
@@ -83,7 +154,30 @@ scenarios:
     rule: If a store is not linearizable, a message on a second channel can overtake the write that it announces.
     practice: read from the current leader. Or put the version in the message, and wait for that version, not for a fixed time.
     cost: This adds load to the leader, or delays the reader.
-    try: Find the delay at which the job overtakes the file. Then use the switch.
+    try: Find the shortest delay at which the worker gets the draft. Then use the switch.
+    outcomes:
+      - when: { Replication is delayed by: 5ms..30ms, Read from the leader: off }
+        verdict:
+          at: { kind: deliver, type: Content }
+          text: The file reaches the follower before the worker’s read, so the worker publishes “final” this time.
+          result: the new file is published
+          highlight:
+            phrase: The file reaches the follower before the worker’s read
+            events: [{ kind: deliver, type: Replicate }, { kind: deliver, type: Read }]
+        expect: [{ holds: job-reads-its-file }]
+      - when: { Replication is delayed by: 35ms..100ms, Read from the leader: off }
+        like: two-channels-race
+        append: false
+        expect: [{ violated: job-reads-its-file }]
+      - when: { Read from the leader: on }
+        verdict:
+          at: { kind: deliver, type: Content }
+          text: The worker reads from the leader, which stored the file before the job was sent. So the worker publishes “final”.
+          result: the new file is published
+          highlight:
+            phrase: The worker reads from the leader
+            events: [{ kind: deliver, type: Read }]
+        expect: [{ holds: job-reads-its-file }]
     keyPoints:
       - cross channel, communication channel, two channel, канал
       - lineariz, race, линеариз, гонк
@@ -100,15 +194,68 @@ scenarios:
       choices:
         - text: A write quorum of w = 3.
           reason: That delays alice’s acknowledgement. Her value is visible on replica-1 just as early.
+          run:
+            label: Write quorum w = 3
+            change:
+              params: { w: 3 }
+            verdict:
+              at: { kind: return, node: bob, nth: 2 }
+              text: w = 3 changes only what alice waits for. Only bob’s first quorum includes replica-1, so his second read is still older.
+              result: older than the first read
+              highlight:
+                phrase: Only bob’s first quorum includes replica-1
+                events: [{ kind: deliver, type: Value, from: replica-1 }, { kind: lose }]
+            expect: [{ notLinearizable: kv }]
         - text: A read quorum of r = 3.
           right: true
           reason: Every read then includes replica-1. But one lost request, as here, would make the read fail.
+          run:
+            label: Read quorum r = 3
+            change:
+              params: { r: 3 }
+            verdict:
+              at: { kind: return, node: bob, nth: 2 }
+              text: Each read needs all three replicas. The request to replica-1 is lost, so bob’s second read times out instead of being stale.
+              result: a timeout, but no older value
+              highlight:
+                phrase: The request to replica-1 is lost
+                events: [{ kind: lose }]
+            expect: [{ linearizable: kv }, { event: { kind: return, node: bob, status: unknown } }]
         - text: Read repair in the background.
           reason: bob’s next read can arrive before the repair does.
+          run:
+            label: Slow read repair
+            change:
+              params: { repair: true }
+              also:
+                faults:
+                  - delay: { type: Repair, by: 150ms }
+            verdict:
+              at: { kind: return, node: bob, nth: 2 }
+              text: bob’s first read doesn’t wait for the repair, so his second read can overtake it, and still finds no value.
+              result: older than the first read
+              highlight:
+                phrase: the repair
+                events:
+                  - { kind: deliver, type: Repair, to: replica-2 }
+                  - { kind: deliver, type: Repair, to: replica-3 }
+            expect: [{ notLinearizable: kv }]
     rule: Quorums with w + r > n are not enough for linearizability. While a write is incomplete, one read can see it and a later read can miss it.
     practice: let a read store its result on a write quorum before it returns.
     cost: Such a read takes a second round trip.
     try: Turn the switch on, and compare bob’s two results.
+    outcomes:
+      - when: { Reads write their value back: on }
+        verdict:
+          at: { kind: return, node: bob, nth: 2 }
+          text: bob’s first read stores “pasta” on a write quorum, so his second read finds it too. The first read takes 40 ms instead of 20 ms.
+          result: bob reads “pasta” again
+          highlight:
+            phrase: stores “pasta” on a write quorum
+            events:
+              - { kind: deliver, type: WriteBack, to: replica-2 }
+              - { kind: deliver, type: WriteBack, to: replica-3 }
+        expect: [{ linearizable: kv }, { event: { kind: return, node: bob, result: pasta, count: 2 } }]
     keyPoints:
       - $QUORUM
       - read, write, чтен, запис, leaderless, strict
@@ -125,15 +272,61 @@ scenarios:
       choices:
         - text: Reading a key after its writer has crashed.
           reason: A reader that finds the incomplete write completes it, as bob did.
+          run:
+            label: alice crashes during her write
+            change:
+              also:
+                faults:
+                  - crash: { node: alice, at: 30ms, loseSent: all }
+            verdict:
+              at: { kind: return, node: bob, nth: 2 }
+              text: alice crashes when only replica-1 has “pasta”. bob’s write-back completes her write, so both of his reads return it.
+              result: bob reads “pasta” again
+              highlight:
+                phrase: bob’s write-back completes her write
+                events:
+                  - { kind: deliver, type: WriteBack, to: replica-2 }
+                  - { kind: deliver, type: WriteBack, to: replica-3 }
+            expect: [{ linearizable: kv }, { event: { kind: return, node: bob, result: pasta, count: 2 } }]
         - text: Writing a key during a network partition.
           reason: A write without a quorum is not acknowledged. It stays incomplete, like alice’s.
         - text: Writing a key only if it has no value yet.
           right: true
           reason: Two clients can both find no value, and then both write. The read and the write are not one atomic step.
+          run:
+            label: Both write if there is no value
+            change:
+              network: { links: [] }
+              faults: []
+              workload:
+                - { at: 0ms, client: alice, op: get, args: { key: dinner } }
+                - { at: 25ms, client: bob, op: get, args: { key: dinner } }
+                - { at: 60ms, client: alice, op: put, args: { key: dinner, value: pasta } }
+                - { at: 100ms, client: bob, op: put, args: { key: dinner, value: sushi } }
+            verdict:
+              at: { kind: return, node: bob, nth: 2 }
+              text: Both clients find no value before either writes. So both write, and bob’s “sushi” replaces alice’s acknowledged “pasta”.
+              result: both writes succeed
+              highlight:
+                phrase: Both clients find no value
+                events: [{ kind: return, node: alice }, { kind: return, node: bob }]
+            expect:
+              - { event: { kind: return, name: get, result: null, count: 2 } }
+              - { violated: no-write-vanishes }
     rule: If a quorum read writes its result back, no later read gets an older value. That is not enough for an atomic compare-and-set.
     practice: read and write at `QUORUM` in Cassandra. At its default level, a read writes nothing back.
     cost: Clock timestamps can still put two writes in the wrong order, and quorum requests are slower.
     try: Turn the switch off. Which messages disappear, and what does bob read?
+    outcomes:
+      - when: { Reads write their value back: off }
+        verdict:
+          at: { kind: return, node: bob, nth: 2 }
+          text: bob sends no write-backs, so only replica-1 has “pasta”. His second read misses replica-1, and returns no value.
+          result: older than the first read
+          highlight:
+            phrase: His second read misses replica-1
+            events: [{ kind: lose }]
+        expect: [{ notLinearizable: kv }]
     keyPoints:
       - repair synchronous, synchronous repair, синхронн repair, синхронн разрешен, синхронн восстановлен
       - lineariz, линеариз
@@ -158,6 +351,18 @@ scenarios:
     practice: use it where order matters more than recency, as in a comment thread. Keep each client on one replica.
     cost: Writes must carry their dependencies, and reads can be stale.
     try: Turn causal delivery off. What does clara read?
+    outcomes:
+      - when: { Causal delivery: off }
+        verdict:
+          at: { kind: return, node: clara }
+          text: west applies the answer although it lacks the question, so clara reads “Here”, an effect without its cause.
+          result: an answer without its question
+          highlight:
+            phrase: west applies the answer although it lacks the question
+            events: [{ kind: lose }, { kind: deliver, type: Update, from: south, to: west }]
+        expect:
+          - { violated: cause-before-effect }
+          - { event: { kind: return, node: clara, result: Here } }
     keyPoints:
       - causal consisten, причинн согласован
       - availab, доступн
@@ -183,6 +388,24 @@ scenarios:
     practice: send all claims of one name to one leader, which orders them.
     cost: Each claim then waits for that leader, and a failover must not lose a confirmed claim.
     try: Find the latency at which carol sees alice’s claim before she makes her own.
+    outcomes:
+      - when: { Latency from alice to carol: 5ms..15ms }
+        verdict:
+          at: { kind: return, node: carol }
+          text: carol receives alice’s claim first, so her own claim gets a higher timestamp. Only alice wins this time.
+          result: "one winner: alice"
+          highlight:
+            phrase: carol receives alice’s claim first
+            events: [{ kind: deliver, from: alice, to: carol }]
+        expect: [{ holds: one-winner }]
+      - when: { Latency from alice to carol: 20ms..80ms }
+        verdict:
+          text: carol claims the name while alice’s claim is in flight, so the name briefly has two winners.
+          result: "two winners: alice and carol"
+          highlight:
+            phrase: alice’s claim is in flight
+            events: [{ kind: deliver, from: alice, to: carol }]
+        expect: [{ violated: one-winner }]
     keyPoints:
       - lamport, timestamp ordering, total order, лампорт, лэмпорт
       - after the fact, not sufficient, not enough, finaliz, недостаточн, постфактум
@@ -203,11 +426,45 @@ scenarios:
         - text: A read appended to the Raft log.
           right: true
           reason: It gets a position after bob’s entry, as alice’s claim does. A follower’s own state can be stale.
+          run:
+            label: Append a read to the log
+            change:
+              also:
+                workload:
+                  - { at: 61ms, client: bob, op: get, args: { key: x } }
+            verdict:
+              at: { kind: return, name: get }
+              text: The read becomes entry 3 of the log, after both claims, so it sees that bob owns the name.
+              result: the read sees bob’s claim
+              highlight:
+                phrase: The read becomes entry 3 of the log
+                events: [{ kind: deliver, type: ClientRequest, from: bob, nth: 2 }]
+            expect: [{ event: { kind: return, name: get, result: [42, 17] } }]
         - text: A read run on a server with his entry.
           reason: A follower stores the entry first, and applies it only when it learns of the commit.
     rule: "*Total order broadcast* gives each message a final position in one log. All nodes then agree which claim is first, so a log can implement compare-and-set."
     practice: append the claim, and wait until the log has been applied up to it. Confirm it only if it is the first claim of that name.
     cost: All claims pass through one leader, and wait for a majority.
+    try: alice sends her claim first. At which latency does she get the name?
+    outcomes:
+      - when: { Latency from alice to s1: 5ms..20ms }
+        verdict:
+          at: { kind: deliver, type: ClientReply, to: bob }
+          text: alice’s claim reaches s1 first, so it is first in the log, and both clients learn that she owns the name.
+          result: "first in the log: alice gets the name"
+          highlight:
+            phrase: alice’s claim reaches s1 first
+            events: [{ kind: deliver, type: ClientRequest, from: alice }]
+        expect: [{ event: { kind: return, node: bob, result: [17, 42] } }]
+      - when: { Latency from alice to s1: 25ms..60ms }
+        verdict:
+          at: { kind: deliver, type: ClientReply, to: alice }
+          text: alice sends first, but bob’s claim reaches s1 first. So both clients learn that he owns the name.
+          result: "first in the log: bob gets the name"
+          highlight:
+            phrase: bob’s claim reaches s1 first
+            events: [{ kind: deliver, type: ClientRequest, from: bob }]
+        expect: [{ event: { kind: return, node: alice, result: [42, 17] } }]
     keyPoints:
       - total order broadcast, atomic broadcast, рассылк общей последовательн
       - same order, username, first message, же порядк, одинаков порядк, одном порядк
@@ -224,8 +481,34 @@ scenarios:
         - text: tm crashes and restarts.
           right: true
           reason: tm had the votes only in memory. After a restart with no decision on disk, it aborts.
+          run:
+            label: tm crashes and restarts
+            change:
+              faults:
+                - crash: { node: tm, before: { kind: disk, nth: 1 }, restart: 100ms }
+            verdict:
+              at: { kind: deliver, type: Abort, nth: 3 }
+              text: tm crashes before it logs a decision, so it aborts after its restart, despite three Yes votes. alice’s request times out.
+              result: all participants abort
+              highlight:
+                phrase: tm crashes before it logs a decision
+                events: [{ kind: crash }]
+            expect: [{ event: { kind: deliver, type: Abort, count: 3 } }, { holds: all-agree }]
         - text: A participant crashes and restarts.
           reason: It finds the prepared transaction on its disk, and must still follow the decision.
+          run:
+            label: b crashes and restarts
+            change:
+              faults:
+                - crash: { node: b, after: { kind: quorum, node: tm, reached: true }, restart: 100ms }
+            verdict:
+              at: { kind: deliver, type: Commit, to: b }
+              text: b finds the prepared transaction on its disk after the restart, so it requests the decision and commits too.
+              result: b still commits
+              highlight:
+                phrase: requests the decision
+                events: [{ kind: deliver, type: Inquire }]
+            expect: [{ event: { kind: deliver, type: Commit, to: b } }, { holds: all-agree }]
         - text: tm’s next message is lost.
           reason: tm resends its decision until each participant has acknowledged it.
       lastShown: { kind: quorum, reached: true }
@@ -233,6 +516,32 @@ scenarios:
     rule: "*Two-phase commit* makes a transaction atomic across nodes. It commits when all participants have voted Yes and the coordinator has logged that decision."
     practice: keep a transaction in one database if you can.
     cost: 2PC adds a round trip and disk writes, and one missing vote aborts the transaction.
+    try: Are two Yes votes of three enough to commit?
+    buttons:
+      - label: b votes No
+        change:
+          params: { refuse: b }
+        verdict:
+          at: { kind: decide }
+          text: b votes No, and a commit needs a Yes from every participant. So tm aborts the transaction immediately.
+          result: all participants abort
+          highlight:
+            phrase: b votes No
+            events: [{ kind: deliver, type: No }]
+        expect: [{ event: { kind: return, result: aborted } }, { holds: all-agree }]
+      - label: Lose b’s vote
+        hint: Or point to its arrow, and click “Lose this message”.
+        change:
+          faults:
+            - lose: { type: Yes, from: b, to: tm, nth: 1 }
+        verdict:
+          at: { kind: decide }
+          text: b’s Yes is lost, and a commit needs all three votes. So tm aborts the transaction after its timeout of 200 ms.
+          result: all participants abort
+          highlight:
+            phrase: b’s Yes is lost
+            events: [{ kind: lose }]
+        expect: [{ event: { kind: return, result: aborted } }, { holds: all-agree }]
     keyPoints:
       - two phase commit, 2pc, двухфазн коммит, двухфазн фиксац
       - prepare, phase 1, first phase, подготов, перв фаз
@@ -253,11 +562,58 @@ scenarios:
         - text: tm may have decided to abort.
           right: true
           reason: If a vote had arrived too late, tm would have aborted, and told alice. The participants can’t exclude that.
+          run:
+            label: A vote is late, and tm aborts
+            change:
+              workload:
+                - { at: 0ms, client: alice, op: transact }
+              faults:
+                - delay: { type: Yes, from: c, by: 250ms }
+                - lose: { type: Abort }
+                - crash: { node: tm, at: 215ms }
+              until: 1s
+            verdict:
+              at: { kind: decide }
+              text: All three vote Yes, but c’s vote is late, so tm aborts. Only alice gets the decision before tm crashes, so the locks stay.
+              result: aborted, despite three Yes votes
+              highlight:
+                phrase: Only alice gets the decision
+                events: [{ kind: deliver, type: Result }]
+            expect:
+              - { event: { kind: send, type: Yes, count: 3 } }
+              - { event: { kind: return, result: aborted } }
+              - { violated: no-lock-for-ever }
       lastShown: { kind: crash }
       deciding: { kind: deliver, from: alice, to: a }
     rule: Two-phase commit blocks if its coordinator crashes after the votes. The participants keep their locks until they learn the decision.
     practice: protect the coordinator’s log, and alert on old rows in PostgreSQL’s `pg_prepared_xacts`.
     cost: An operator who ends such a transaction must follow the decision in that log, because a guess can break atomicity.
+    try: What does tm decide after a restart? And if it had logged “commit” first?
+    buttons:
+      - label: Restart tm
+        change:
+          faults:
+            - crash: { node: tm, before: { kind: disk, nth: 1 }, restart: 300ms }
+        verdict:
+          at: { kind: deliver, type: Abort, nth: 3 }
+          text: tm restarts with no decision in its log, so all participants abort and release their locks. alice’s commit request times out.
+          result: "aborted: the locks are released"
+          highlight:
+            phrase: tm restarts
+            events: [{ kind: restart }]
+        expect: [{ event: { kind: deliver, type: Abort, count: 3 } }, { holds: no-lock-for-ever }]
+      - label: Log, crash and restart
+        change:
+          faults:
+            - crash: { node: tm, before: { kind: send, type: Commit }, restart: 300ms }
+        verdict:
+          at: { kind: deliver, type: Commit, nth: 3 }
+          text: tm restarts with “commit” in its log, so all participants commit and release their locks. alice’s commit request times out.
+          result: "committed: the locks are released"
+          highlight:
+            phrase: “commit” in its log
+            events: [{ kind: decide }]
+        expect: [{ event: { kind: deliver, type: Commit, count: 3 } }, { holds: no-lock-for-ever }]
     keyPoints:
       - doubt, coordinator crash, coordinator fail, координатор пада, координатор упа, отказ координатор, сбо координатор, паден координатор
       - $WAITING, stuck, завис
@@ -277,6 +633,22 @@ scenarios:
         - text: It can’t tell whether s1 committed it.
           right: true
           reason: s1 could have acknowledged the write. Keeping the entry is safe, because a Raft leader never decides to abort.
+          run:
+            label: s1 crashes after its commit
+            change:
+              faults:
+                - crash: { node: s1, at: 45ms }
+            verdict:
+              at: { kind: quorum, node: s2, reached: true, nth: 2 }
+              text: s1 acknowledges the write, and then crashes. s2 can’t distinguish this run from the lesson’s run, so it keeps the entry in both.
+              result: the acknowledged write survives
+              highlight:
+                phrase: s1 acknowledges the write
+                events: [{ kind: deliver, type: ClientReply }]
+            expect:
+              - { event: { kind: deliver, type: ClientReply, from: s1 } }
+              - { event: { kind: decide, node: s2 } }
+              - { holds: leader-completeness }
         - text: alice’s retry would apply the write twice.
           reason: A deleted entry is never applied, so a retry would be its first effect.
       lastShown: { kind: crash }
@@ -284,6 +656,25 @@ scenarios:
     rule: "*Consensus* gives all nodes one final decision. Unlike two-phase commit, it continues after any minority has crashed, even the leader."
     practice: set the election timeout well above the round-trip time, or elections can repeat without a decision.
     cost: After a leader’s crash, writes wait for that timeout.
+    try: s2 has alice’s write. Can it commit the write if s3 crashes too?
+    buttons:
+      - label: Crash s3
+        hint: "Or right-click its lane: Node and Network > Crash Node Here."
+        change:
+          also:
+            faults:
+              - crash: { node: s3, at: 100ms }
+          until: 600ms
+        verdict:
+          at: { kind: quorum, node: s2 }
+          text: Two of three servers are down, so s2 gets only its own vote. Without a leader, alice’s write stays undecided.
+          result: no majority, no leader
+          highlight:
+            phrase: Two of three servers are down
+            events: [{ kind: crash, node: s1 }, { kind: crash, node: s3 }]
+        expect:
+          - { event: { kind: state, node: s2, role: leader, count: 0 } }
+          - { event: { kind: return, status: ok, count: 0 } }
     keyPoints:
       - consensus, консенсус
       - termination, new leader, завершен, нов лидер
@@ -306,9 +697,41 @@ scenarios:
         - text: That another server still has term 1.
           right: true
           reason: With s1, that would be a majority, which excludes a newer leader. A write needs the same confirmation.
+          run:
+            label: alice reads from s1
+            change:
+              workload:
+                - { at: 290ms, client: alice, op: get, args: { key: x } }
+            verdict:
+              at: { kind: deliver, type: AppendEntriesReply, to: s1 }
+              text: s1 needs a majority for the read too. s2 responds with term 2, so s1 steps down and doesn’t serve the read.
+              result: s1 returns no stale value
+              highlight:
+                phrase: s2 responds with term 2
+                events: [{ kind: deliver, type: AppendEntriesReply, to: s1 }]
+            expect:
+              - { event: { kind: send, node: s1, type: ClientReply, count: 0 } }
+              - { atEnd: { node: s1, role: follower } }
     rule: A deposed leader can’t commit a new write. Every majority includes a node that has voted in a newer *epoch*, and that node rejects the write.
     practice: let a majority confirm the leader for reads too, as etcd does by default.
     cost: A linearizable read then takes a round trip between the servers.
+    try: Can s1 commit the write if it never learns of term 2?
+    buttons:
+      - label: Keep the partition
+        change:
+          faults:
+            - partition: { at: 15ms, groups: [[alice, s1], [s2, s3]] }
+          params: { clientTimeout: 500ms }
+        verdict:
+          at: { kind: deliver, type: ClientRequest }
+          text: s1 still acts as the leader, but its entry reaches no other server. Without a majority, s1 can’t commit, and alice gets no response.
+          result: s1 still can’t commit
+          highlight:
+            phrase: its entry reaches no other server
+            events: [{ kind: lose, type: AppendEntries, from: s1, to: s2, nth: 3 }]
+        expect:
+          - { atEnd: { node: s1, role: leader } }
+          - { event: { kind: send, type: ClientReply, count: 0 } }
 
   raft-lock-service:
     name: Coordination service
@@ -330,6 +753,23 @@ scenarios:
     rule: "Fault-tolerant locks, unique names and total order broadcast all need consensus. A *coordination service* runs it for many applications."
     practice: use etcd or ZooKeeper for locks and leader election, with fencing tokens. Keep other data elsewhere.
     cost: Without a majority, the service accepts no writes, and etcd’s default reads fail too.
+    try: Does app-9 get a response if a second server crashes?
+    buttons:
+      - label: Crash s3
+        hint: "Or right-click its lane: Node and Network > Crash Node Here."
+        change:
+          also:
+            faults:
+              - crash: { node: s3, at: 410ms }
+          until: 560ms
+        verdict:
+          at: { kind: deliver, type: ClientRequest, from: app-9 }
+          text: Two of three servers are down, so s2 can’t commit the claim of app-9, and sends no response.
+          result: no majority, no response
+          highlight:
+            phrase: Two of three servers are down
+            events: [{ kind: crash, node: s1 }, { kind: crash, node: s3 }]
+        expect: [{ event: { kind: return, node: app-9, status: ok, count: 0 } }]
 
   # Scenarios that are on no path.
   two-channels-linearizable:

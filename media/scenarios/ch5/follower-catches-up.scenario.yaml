@@ -18,6 +18,8 @@ verdict:
     phrase: reports its log position
     events: [{ kind: deliver, type: Start }]
   background: []
+controls:
+  - { label: Keep old log entries, set: params.keep, from: 0, to: 1000, switch: true }
 notes:
   - at: { kind: crash }
     see: ch5/leaders-and-followers#follower-failure-and-catch-up-recovery

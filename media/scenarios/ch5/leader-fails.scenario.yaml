@@ -30,6 +30,8 @@ labels:
   - { sends: Fetch, where: { after: 0 }, say: get log }
   # A relabelled entry omits its epoch on the lane.
   - { figure: Logs, say: "{key}: {value}" }
+controls:
+  - { label: Rewind the old leader, set: params.rejoin, from: keep, to: rewind }
 notes:
   - at: { kind: return, node: alice, name: put, nth: 1 }
     see: ch5/failover#leader-failure

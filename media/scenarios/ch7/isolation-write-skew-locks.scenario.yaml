@@ -19,6 +19,8 @@ verdict:
       - { kind: deliver, type: Wait }
       - { kind: deliver, type: Update, from: ben }
     values: [{ at: { kind: deliver, type: Read, from: ben } }]
+controls:
+  - { label: Serial execution, set: params.level, from: 2pl, to: serial }
 notes:
   - at: { kind: deliver, type: Read, from: ben }
     see: ch7/isolation#two-phase-locking

@@ -45,6 +45,8 @@ labels:
   - { event: quorum, where: { reached: false, have: 1 }, say: "" }
   - { field: commitIndex, where: { role: leader }, say: committed }
   - { figure: Logs, say: "{command.client}" }
+controls:
+  - { label: Latency from alice to s1, set: network.links.0.latency, from: 5ms, to: 60ms, step: 5ms }
 notes:
   - at: { kind: deliver, type: ClientRequest, from: bob }
     see: ch9/ordering#total-order-broadcast
