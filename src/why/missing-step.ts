@@ -2,12 +2,14 @@
 import { continuedMilestones, milestonesOf } from '../scenario/run/milestones';
 import type { Milestones } from '../scenario/run/milestones';
 import { storyFieldsOf } from '../scenario/run/story-writes';
+import { eventCaption } from '../trace/labels/caption';
 import { captionPhraseOf } from '../trace/labels/phrases';
 import { filled, literal, skeletonOf, template } from '../trace/labels/template';
 import type { Template } from '../trace/labels/template';
 import { nodeText, startsWithVerb } from '../trace/labels/wording';
 import { find } from '../trace/match';
-import { nodeOf } from '../trace/trace';
+import type { EventRule } from '../trace/match';
+import { kindOf, nodeOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
 import type { Lab } from './experiment';
 import { violationEvents } from './property';
@@ -51,17 +53,34 @@ export function findMissingStep(run: Milestones, trace: Trace, withoutFault: Tra
   return last && { node: last.node, predicate: last.predicate, isCompound: last.isCompound };
 }
 
-/** Returns the first step that `trace` lacks, of those that a node takes before its original crash. */
-export function stepBeforeCrash(node: string, trace: Trace, original: Trace): MissingStep {
+/**
+ * Returns the first step that `trace` lacks, of those that a node takes before its original crash. Otherwise it returns
+ * the trigger of the crash, which may be a step of another node.
+ */
+export function stepBeforeCrash(node: string, trigger: EventRule, trace: Trace, original: Trace): MissingStep {
   const crash = Math.max(0, find(original, { kind: 'crash', node }));
   const taken = new Set(predicatesOf(node, trace, trace.length));
   const missing = predicatesOf(node, original, crash).find((each) => !taken.has(each));
-  return { node, predicate: missing ?? 'reaches the step of its original crash' };
+  if (missing !== undefined) return { node, predicate: missing };
+  return captionedStep(original, find(original, { node, ...trigger })) ?? { node, predicate: 'finishes its work' };
 }
 
 function predicatesOf(node: string, trace: Trace, end: number): string[] {
   const events = [...Array(end).keys()].filter((event) => nodeOf(trace, event) === node);
-  return events.flatMap((event) => predicateOf(trace, event) ?? []).map(filled);
+  return events.flatMap((event) => {
+    const predicate = predicateOf(trace, event);
+    if (predicate === undefined) return [];
+    // The phrase of a send has a placeholder for its recipients, which only the caption fills.
+    return kindOf(trace, event) === 'send' ? (captionedStep(trace, event)?.predicate ?? []) : filled(predicate);
+  });
+}
+
+/** Returns undefined unless the event exists, and its node is the subject of its caption. */
+function captionedStep(trace: Trace, event: number): MissingStep | undefined {
+  const node = event < 0 ? undefined : nodeOf(trace, event);
+  if (!node) return undefined;
+  const [subject, caption] = [`${nodeText(node)} `, eventCaption(trace, event)];
+  return caption.startsWith(subject) ? { node, predicate: caption.slice(subject.length) } : undefined;
 }
 
 export function missingStepText({ node, predicate, isCompound }: MissingStep): string {

@@ -88,7 +88,8 @@ export function untriggeredFault(run: Run, original: Run): FaultSpec | undefined
 /** If that fault is a crash, returns the step that no longer leads to it. */
 export function skippedCrash(run: Run, original: Run): MissingStep | undefined {
   const fault = nodesWithTriggeredCrash(run).length === 0 ? undefined : untriggeredFault(run, original);
-  return fault?.kind === 'crash' ? stepBeforeCrash(fault.node, run.trace, original.trace) : undefined;
+  if (fault?.kind !== 'crash' || !('event' in fault)) return undefined;
+  return stepBeforeCrash(fault.node, fault.event, run.trace, original.trace);
 }
 
 /** Compares the first crash of each node that has a triggered crash in both scenarios. */

@@ -46,11 +46,13 @@ function shownIn(trace: Trace): object {
 const CASES: readonly (readonly [id: string, change: Change, kind: string, text: RegExp])[] = [
   ['canary-short', crash('edge', 1_361), 'neutral', /^The edge crashes, so 44 of 70 visits time out\.(?!.*(5%|hides))/],
   ['canary-long', lose({ type: 'Install' }), 'neutral', /is lost, so .* never .*All 70 visits succeed/],
-  ['two-generals', lose({}), 'neutral', / “attack at dawn” is lost, so Ada and Ben stay\..* the lesson’s failure\.$/],
+  ['two-generals', lose({}), 'neutral', / “attack at dawn” is lost, so Ada and Ben stay\..* the original failure\.$/],
   ['raft-election', crash('s5', 202), 'remedy', /^s5 crashes, but s4 is still the leader\. No term has two leaders\.$/],
   ['shard-hash-hot-key', crash('shard-1', 13), 'neutral', /^shard-1 crashes, so all 4 writes time out\.(?!.*hot spot)/],
   ['rebalance-partitions', lose({ type: 'Map' }), 'neutral', /so the planner’s rebalancing gets no response\./],
   ['raft-lock-service', lose({ type: 'ClientRequest' }), 'remedy', /app-7 retries, so app-7 gets “owner: app-9”/],
+  ['transfer-crash', lose({ type: 'Put' }), 'neutral', /he store never sets “checking”/],
+  ['commit-in-doubt', crash('tm', 1), 'neutral', /tm never asks \w\S* to prepare/],
   ['read-repair', lose({ type: 'Get', to: 'replica-3' }), 'failure', /so replica-3 never stores “pasta”/],
   ['follower-catches-up', lose({ type: 'Start' }), 'neutral', /so the standby never flushes entry 2 to its disk\.$/],
   [

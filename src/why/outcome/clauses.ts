@@ -117,13 +117,14 @@ export function warningsOf(
   const { safety, isTradeOff, failures } = outcome;
   if (judgement.grade === 'violation') return [];
   const hasOtherWords = written !== undefined || judgement.hasHarm || differenceText(outcome) !== undefined;
+  const unproven = written?.isComplete === true ? undefined : unprovenText(outcome);
   const luck = luckText(outcome, judgement, baseline);
   return [
     hasOtherWords ? undefined : outcome.instead,
     safety.kind === 'undecided' && failures.length === 0 ? 'The consistency check has no result' : undefined,
     outcome.otherRecovery,
     safety.kind === 'gone' ? safety.recurrence && movedCrashText(outcome) : undefined,
-    ...(isTradeOff ? [] : [unprovenText(outcome), written && coversLuck(written, luck, outcome) ? undefined : luck]),
+    ...(isTradeOff ? [] : [unproven, written && coversLuck(written, luck, outcome) ? undefined : luck]),
     scriptedText(outcome),
   ];
 }
