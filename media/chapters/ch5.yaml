@@ -11,7 +11,7 @@ path:
     scenarios: [eventually-consistent, own-write-vanishes, reads-go-back]
   - title: Multi-leader replication
     see: ch5/several-leaders
-    scenarios: [two-centres-last-write, two-centres-siblings, offline-last-write-wins, answer-before-question]
+    scenarios: [two-centres-last-write, two-centres-siblings, offline-edit-lost, answer-before-question]
   - title: Leaderless replication
     see: ch5/quorums
     scenarios: [quorum-small, quorum-majority, read-repair]
@@ -875,8 +875,9 @@ scenarios:
       - version, value, верси, значени, preserves all
       - merg, resolv, слия, объедин, разреш
 
-  offline-last-write-wins:
+  offline-edit-lost:
     name: Offline edits
+    replaces: offline-last-write-wins
     introduction: An *offline client* accepts edits without a network, and syncs them later. So each device is a leader, with a lag of minutes or days. Here a phone and a laptop share a note with two fields, a title and a plan. The server uses last write wins.
     question:
       title: "Offline edits: two devices change one note"
@@ -924,6 +925,8 @@ scenarios:
               - { kind: deliver, type: Push, from: phone }
               - { kind: deliver, type: Push, from: laptop, nth: 2 }
         expect: [{ holds: no-edit-lost }]
+
+  offline-last-write-wins:
     keyPoints:
       - offline, офлайн, оффлайн, автономн
       - $LAST_WRITE_WINS

@@ -8,7 +8,7 @@ path:
     scenarios: [clock-step, last-write-loses, chat-lamport-clocks, clock-interval, clock-interval-wait, lease-expires]
   - title: Knowledge, truth and lies
     see: ch8/majority
-    scenarios: [lease-expires-fenced, raft-election, told-it-is-dead, two-generals, generals-three-lieutenant-lies, replica-restarts, register-majority-crashes]
+    scenarios: [lease-expires-fenced, raft-election, primary-steps-down, two-generals, generals-three-lieutenant-lies, replica-restarts, register-majority-crashes]
 
 scenarios:
   reply-lost:
@@ -877,23 +877,24 @@ scenarios:
       - raft, epoch, term, candidate, эпох, терм, кандидат, рафт
     showsOneAspect: true
 
-  told-it-is-dead:
+  primary-steps-down:
     name: Declared dead
-    introduction: A node knows about other nodes only from their messages. A *network partition* is a fault that blocks the messages between parts of a network. Here it blocks those from node-1, the leader or *primary*, to the other two nodes.
+    replaces: told-it-is-dead
+    introduction: A node knows about other nodes only from their messages. A *network partition* is a fault that blocks the messages between parts of a network. Here it isolates node-1, the leader or *primary*, for one second.
     question:
-      title: "Declared dead: the heartbeats are lost"
+      title: "Declared dead: a heartbeat is lost"
       setup: node-2 declares node-1 dead, and starts a new epoch (term) as the primary. node-1 will receive this decision.
       highlight: [{ kind: send, type: Declared, to: node-1 }]
       ask: Why must node-1 stop serving clients?
       choices:
         - text: The votes prove that it is faulty.
-          reason: The votes prove only that its heartbeats didn’t arrive. The fault is in the network.
+          reason: The votes prove only that its heartbeat didn’t arrive. The fault was in the network.
         - text: The quorum now follows node-2.
           right: true
           reason: Two primaries would accept conflicting writes. So the decision counts, even if the suspicion was false.
         - text: The clients can no longer reach it.
           reason: Clients can still reach node-1, so it could accept writes that the other nodes never receive.
-      lastShown: { kind: send, from: node-2, to: bob }
+      lastShown: { kind: send, from: node-2, to: alice }
       deciding: { kind: state, node: node-1, role: stepped down }
     rule: If a quorum declares a node dead, that node must step down, even if it is running.
     practice: let a quorum confirm each write too, because the old primary may never receive the decision.
@@ -910,6 +911,8 @@ scenarios:
             phrase: node-3 is down
             values: [{ at: { kind: crash }, text: crashed }]
         expect: [{ event: { kind: decide, count: 0 } }, { atEnd: { node: node-1, role: primary } }]
+
+  told-it-is-dead:
     keyPoints:
       - step down, declar dead, объяв мертв, призна мертв, объяв неработ, own judg, собственн сужден
       - $MAJORITY

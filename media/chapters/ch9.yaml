@@ -11,7 +11,7 @@ path:
     scenarios: [commit-all-yes, commit-in-doubt]
   - title: Consensus
     see: ch9/consensus
-    scenarios: [raft-crash-before-commit, raft-deposed-leader, raft-lock-service]
+    scenarios: [raft-crash-before-commit, raft-stale-term, raft-lock-service]
 
 scenarios:
   later-reader-sees-less:
@@ -681,8 +681,9 @@ scenarios:
       - crash, $FAILURE
       - decid, decision, решени
 
-  raft-deposed-leader:
+  raft-stale-term:
     name: Epochs
+    replaces: raft-deposed-leader
     introduction: A leader that has been replaced, or *deposed*, may still be running. So each election starts a new *epoch*, a numbered period with at most one leader. Raft calls it a term. Here a network partition separates s1, the leader of term 1, from its followers.
     question:
       title: "Epochs: two servers act as the leader"
@@ -700,6 +701,7 @@ scenarios:
           run:
             label: alice reads from s1
             change:
+              until: 325ms
               workload:
                 - { at: 290ms, client: alice, op: get, args: { key: x } }
             verdict:
@@ -721,7 +723,6 @@ scenarios:
         change:
           faults:
             - partition: { at: 15ms, groups: [[alice, s1], [s2, s3]] }
-          params: { clientTimeout: 500ms }
         verdict:
           at: { kind: deliver, type: ClientRequest }
           text: s1 still acts as the leader, but its entry reaches no other server. Without a majority, s1 can’t commit, and alice gets no response.

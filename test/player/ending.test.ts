@@ -30,7 +30,7 @@ test.each([
 });
 
 test('a story whose ending barely fits still has enlarged steps', { tags: 'slow' }, async () => {
-  const files = ['media/scenarios/ch5/offline-last-write-wins.scenario.yaml'];
+  const files = ['media/scenarios/ch5/offline-edit-lost.scenario.yaml'];
   const { deck } = await buildDeck({ files }, memoryEnvironment());
   // The stage in a window of 1366 × 680.
   const { scale, heightPx } = fitRun(deck.pages[0]!.run!, { widthPx: 960, heightPx: 498 }, 1.6);

@@ -52,7 +52,7 @@ export const LESSON_RULES: { readonly [scenario: string]: LessonRule } = {
   'reads-go-back': timing((lagMs) => lagMs > 100, 'sticky'),
   'answer-before-question': remedy(),
   'two-centres-last-write': timing((latencyMs) => latencyMs > 20, 'siblings'),
-  'offline-last-write-wins': remedy('three-way'),
+  'offline-edit-lost': remedy('three-way'),
   'quorum-small': quorum,
   'quorum-majority': quorum,
 

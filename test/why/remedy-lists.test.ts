@@ -73,7 +73,9 @@ test('the list of the verdicts that a what-if can borrow is current', { timeout:
   const verdicts: { [model: string]: { [key: string]: object } } = {};
   for (const [, scenario] of [...BUNDLED].sort(([a], [b]) => rankOf(a) - rankOf(b))) {
     const { world, verdict, panels } = scenario;
-    const isReachable = families.filter((each) => each === familyOf(scenario)).length > 1;
+    // A drag passes the scenario's own position.
+    const isReachable =
+      scenario.controls !== undefined || families.filter((each) => each === familyOf(scenario)).length > 1;
     // The verdict of a figure of several runs is not about one of them.
     if (verdict === undefined || !isReachable || (panels?.is === 'runs' && !bundledRemedyOf(world))) continue;
     const { trace } = runScenario(scenario);

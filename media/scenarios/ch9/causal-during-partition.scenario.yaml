@@ -36,7 +36,7 @@ verdict:
     - { kind: send, type: State }
 controls:
   - { label: Causal delivery, set: params.causal }
-lanes: [bob, south, alice, east, west, clara]
+lanes: [alice, east, bob, south, west, clara]
 labels:
   - { sends: Put, say: "{key} “{value}”" }
   - { sends: Update, say: "{key}" }

@@ -30,7 +30,7 @@ const HEADINGS = {
     Multi-Leader Replication → two-centres-last-write
     Use Cases for Multi-Leader Replication → two-centres-last-write
     Multi-datacenter operation → two-centres-last-write
-    Clients with offline operation → offline-last-write-wins
+    Clients with offline operation → offline-edit-lost
     Collaborative editing → offline-three-way
     Handling Write Conflicts → two-centres-last-write
     Synchronous versus asynchronous conflict detection → offline-keep-both
@@ -46,7 +46,7 @@ const HEADINGS = {
     Monitoring staleness → staleness-ssd
     Sloppy Quorums and Hinted Handoff → sloppy-quorum
     Detecting Concurrent Writes → quorum-last-write
-    Last write wins (discarding concurrent writes) → offline-last-write-wins
+    Last write wins (discarding concurrent writes) → offline-edit-lost
     The “happens-before” relationship and concurrency → quorum-last-write
     Capturing the happens-before relationship → quorum-last-write
     Merging concurrently written values → two-centres-siblings
@@ -183,7 +183,7 @@ const HEADINGS = {
     Fault-Tolerant Consensus → raft-crash-before-commit
     Consensus algorithms and total order broadcast → log-first-claim-wins
     Single-leader replication and consensus → raft-crash-before-commit
-    Epoch numbering and quorums → raft-deposed-leader
+    Epoch numbering and quorums → raft-stale-term
     Limitations of consensus → raft-crash-before-commit
     Membership and Coordination Services → raft-lock-service
     Allocating work to nodes →
@@ -192,8 +192,8 @@ const HEADINGS = {
   'Chapter 6: Replication': `
     Single-Leader Replication → replication-asynchronous
     Geographically Distributed Operation → two-centres-last-write
-    Sync Engines and Local-First Software → offline-last-write-wins
-    Real-time collaboration, offline-first, and local-first apps → offline-last-write-wins
+    Sync Engines and Local-First Software → offline-edit-lost
+    Real-time collaboration, offline-first, and local-first apps → offline-edit-lost
     Dealing with Conflicting Writes → two-centres-last-write
     Manual conflict resolution → offline-same-field
     Automatic conflict resolution → two-centres-set

@@ -106,7 +106,7 @@ test.each([
   ['# Chapter 9\n- Leader election', 'raft-election'],
   ['# Chapter 9\n## Total Order Broadcast', 'log-first-claim-wins'],
   ['# Chapter 9\n## Linearizability versus serializability', 'later-reader-sees-less'],
-  ['# Chapter 9\n## Epoch numbering and quorums', 'raft-deposed-leader'],
+  ['# Chapter 9\n## Epoch numbering and quorums', 'raft-stale-term'],
   ['# Chapter 9\n## Membership and Coordination Services', 'raft-lock-service'],
   ['# Глава 9\n- Рассылка общей последовательности', 'log-first-claim-wins'],
   ['# Глава 9\n- Цена линеаризуемости', 'cap-answer'],

@@ -38,7 +38,7 @@ test.each(['last-write-loses', 'lease-expires-fenced'])(
 
 test.each([
   ['leader-fails', SMALL],
-  ['raft-deposed-leader', SMALL],
+  ['raft-stale-term', SMALL],
   ['lease-expires-fenced', LARGE],
 ])('the ending of %s shows its result below the heads', async (id, size) => {
   await openEnding(id, size);
