@@ -1,5 +1,8 @@
 // @module-tag slow
-/** The track of each bundled control, the distinct sentences along it, and a fresh run of each of its positions. */
+/**
+ * The track of each bundled control, the distinct sentences along it, and a fresh run of each of its positions.
+ * A lesson's file also lists its written outcomes and its experiments.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -13,8 +16,7 @@ import { runLive } from '../../src/host/scenario/run/scenario-run';
 import { createControlRuns } from '../../src/host/scenario/what-if/control-runs';
 import { NEVER } from '../../src/host/slices';
 import { MODELS } from '../../src/models/registry';
-import { pathOf } from '../../src/notes/course/paths';
-import type { WhatIfBase } from '../../src/player/deck';
+import { isOnPath, pathOf } from '../../src/notes/course/paths';
 import { runTrack } from '../../src/player/run/control-track';
 import { runWhatIf } from '../../src/player/run/what-if';
 import { openDraft } from '../../src/scenario/edit/draft';
@@ -23,15 +25,19 @@ import { whatIfText } from '../../src/scenario/edit/what-if';
 import type { Files } from '../../src/scenario/parse/extend';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
+import type { Scenario } from '../../src/scenario/scenario';
 import { STARTERS } from '../../src/scenario/starters';
+import type { ResultBar } from '../../src/trace/compare/stated-outcome';
 import { recoveryAt } from '../../src/trace/lesson';
 import { matches } from '../../src/trace/match';
 import { kindOfFlags } from '../../src/trace/sentence';
-import { bundledGallery, root } from '../bundled';
+import { bundledFiles, bundledGallery, idOf, root } from '../bundled';
 import { CONTROLLED } from '../controlled-scenarios';
 import { searchSingleFaults } from '../explore/random-faults';
 import { filesOf } from '../user-code/protocols';
 import { goldenFolder } from './golden-folder';
+import { checkExperiments, checkOutcomes, hasExperiments } from './written-outcomes';
+import type { Base, JudgedRun } from './written-outcomes';
 
 const { expectGolden, expectNoOtherFiles } = goldenFolder('controls');
 const SIGNS: Partial<Record<PositionResult, string>> = {
@@ -49,6 +55,7 @@ const SIGNS: Partial<Record<PositionResult, string>> = {
 
 /** What the events of a run show. test/why/track-rules.test.ts checks the protection. */
 interface Facts {
+  readonly scenario: Scenario;
   readonly isViolated: boolean;
   readonly hasFailure: boolean;
   /** Whether an operation gets no definite result, which is never an intended refusal. */
@@ -63,13 +70,19 @@ test('each path has controls', () => {
   expect(new Set(paths.flat()).size).toBeGreaterThanOrEqual(35);
 });
 
-for (const { id, path, text, files } of CONTROLLED)
+const CHANGEABLE = bundledFiles('.scenario.yaml')
+  .map((file) => ({ ...file, id: idOf(file.path) }))
+  .filter(({ id }) => hasExperiments(id) || CONTROLLED.some((each) => each.id === id));
+
+for (const { id, path, text, files } of CHANGEABLE)
   test(`controls of ${path}`, () => {
     const { draft } = openDraft(text, MODELS, files) as { draft: Draft };
-    const controls = draft.scenario.controls!;
-    const { verdict } = draft.scenario;
+    const { verdict, controls = [] } = draft.scenario;
     const base = { scenario: whatIfText(draft, 'What-if'), writtenKind: verdict && kindOfFlags(verdict) };
-    expectGolden(id, controls.map((_, index) => checkControl(base, controls, index)).join('\n'));
+    const runs = new Map<string, JudgedRun>();
+    const tracks = controls.map((_, index) => checkControl(base, controls, index, runs));
+    const outcomes = isOnPath(id) && controls.length > 0 ? checkOutcomes(base, controls, runs) : '';
+    expectGolden(id, [...tracks, outcomes, checkExperiments(id, base)].filter(Boolean).join('\n'));
   });
 
 test.for(STARTERS)('switches of the starter $id', async ({ id }) => {
@@ -80,7 +93,7 @@ test.for(STARTERS)('switches of the starter $id', async ({ id }) => {
 });
 
 test('controls have no other golden files', () =>
-  expectNoOtherFiles([...CONTROLLED.map(({ id }) => id), ...STARTERS.map(({ id }) => `starter-${id}`)]));
+  expectNoOtherFiles([...CHANGEABLE.map(({ id }) => id), ...STARTERS.map(({ id }) => `starter-${id}`)]));
 
 /** A starter opens on the smallest failing run of its search, and its switches change that run. */
 async function failingDraft(draft: Draft): Promise<Draft> {
@@ -119,12 +132,11 @@ async function checkSwitches(draft: Draft, controls: readonly Control[]): Promis
   return lines.join('');
 }
 
-/** Returns the golden text of one control. Adjacent sentences that differ only in their times count as one. */
-function checkControl(
-  base: Pick<WhatIfBase, 'scenario' | 'writtenKind'>,
-  controls: readonly Control[],
-  index: number,
-): string {
+/**
+ * Returns the golden text of one control, and adds its what-ifs to `runs`. Adjacent sentences that differ only in their
+ * times count as one.
+ */
+function checkControl(base: Base, controls: readonly Control[], index: number, runs: Map<string, JudgedRun>): string {
   const { scenario, writtenKind } = base;
   const [control, own] = [controls[index]!, controls.map((each) => each.own)];
   const track = runTrack({ ...base, controls, positions: own, control: index });
@@ -136,9 +148,10 @@ function checkControl(
     const whatIf = 'run' in response ? response.run.whatIf : undefined;
     const until: unknown = parseDocument(whatIf?.scenario ?? scenario).get('until');
     const where = `${control.label} ${control.texts[position]}`;
-    expect(possibleResults(freshFacts(scenario, control, position, until), writtenKind === 'neutral'), where).toContain(
-      result,
-    );
+    const facts = freshFacts(scenario, control, position, until);
+    if (whatIf !== undefined)
+      runs.set(own.with(index, position).join(), { scenario: facts.scenario, bar: whatIf.verdict as ResultBar });
+    expect(possibleResults(facts, writtenKind === 'neutral'), where).toContain(result);
     if (whatIf !== undefined) expect(whatIf.verdict!.kind === 'failure', where).toBe(result.startsWith('violation'));
     if (whatIf?.verdict!.kind === 'remedy') expect(result, where).toMatch(/^protected/);
     const words = position === control.own ? ['The scenario’s own run.'] : [whatIf!.verdict!.text, ...whatIf!.remarks!];
@@ -170,6 +183,7 @@ function factsOf(text: string, files?: Files): Facts {
   const returns = (status: 'ok' | 'fail'): number => matches(trace, { kind: 'return', status }).length;
   const invocations = matches(trace, { kind: 'invoke' }).length;
   return {
+    scenario,
     isViolated: failsCheck || matches(trace, { kind: 'violation' }).some((event) => !recoveryAt(trace, event)),
     hasFailure: returns('ok') < invocations,
     hasOpenOperation: returns('ok') + returns('fail') < invocations,
