@@ -3,6 +3,7 @@ import type { SvgFold } from '../formats/svg/options';
 import type { LessonText } from '../rpc/lesson';
 import type { RunSections } from '../rpc/run-sections';
 import type { Gesture } from '../scenario/edit/gesture';
+import type { LessonExperiments } from '../scenario/experiment';
 import type { PanelsSpec } from '../scenario/scenario';
 import type { SpreadData } from '../trace/figures/data';
 import type { Sentence, EffectOrder, Recovery } from '../trace/lesson';
@@ -85,16 +86,8 @@ export interface Page {
   readonly remedy?: Remedy | undefined;
   readonly timeline?: TimelineSteps;
   /** The experiments of a lesson: for its task, and by the index of a choice. Absent in a player without what-ifs. */
-  readonly experiments?: PageExperiments | undefined;
+  readonly experiments?: LessonExperiments | undefined;
 }
-
-export interface PageExperiments {
-  readonly buttons: readonly PageExperiment[];
-  readonly choices: readonly (PageExperiment | null)[];
-}
-
-/** A change of the page's run, or the run of another scenario. */
-export type PageExperiment = { readonly label: string } & ({ readonly gesture: Gesture } | { readonly run: Run });
 
 export interface FormerPage {
   readonly page: Page;

@@ -2,7 +2,7 @@
 import { anchorMaker, slugOf } from '../notes/markdown/anchors';
 import { runName } from '../notes/user/run-name';
 import { PREDICTIONS } from '../notes/predictions/all';
-import { lessonTextOf } from '../notes/course/lessons';
+import { experimentsOf, lessonTextOf } from '../notes/course/lessons';
 import { originalsOf } from '../notes/course/namesake';
 import { puzzleOfScenario } from '../puzzles/catalogue';
 import type { Article, Html, Page } from './deck';
@@ -10,7 +10,6 @@ import { OmittedFileError, PageError } from './run/embed-run';
 import type { Environment, LoadedRun } from './environment';
 import { paragraphHtml } from './html/html';
 import { remedyOf } from './run/remedy';
-import { pageExperiments } from './run/experiments';
 import { predictionQuestions, runPage } from './run/run-page';
 import type { RunPageOptions } from './run/run-page';
 import { executionsToShow, firstExecution, pageExecutionOf } from './run/executions';
@@ -111,7 +110,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
         title: diagramOriginOf(trace)?.diagram.title || built.title,
         execution: pageExecutionOf(trace),
         remedy: remedies && (await remedyOf(draft!, remedies, bundled, environment)),
-        experiments: bundled && (await pageExperiments(bundled.id, built, environment)),
+        experiments: bundled && pageExperiments(bundled.id, built),
       };
       if (heading === undefined) add({ ...page, puzzle: puzzleArticle(bundled?.id) });
       else {
@@ -167,6 +166,14 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     }
     furtherExecutions.set(firstId, built);
   }
+}
+
+/** `id` is the bundled scenario of the page. */
+function pageExperiments(id: string, { lesson, run }: Page): Page['experiments'] {
+  if (lesson === undefined || run?.whatIf === undefined) return undefined;
+  const { buttons, choices } = experimentsOf(id);
+  // A document's own question replaces the lesson's, and has other choices.
+  return { buttons, choices: run.questions[0]?.id === undefined ? [] : choices };
 }
 
 function placeholderText(error: PageError): string {

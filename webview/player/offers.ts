@@ -48,8 +48,8 @@ export function offersTemplate(player: Player, changes: readonly Change[]): Temp
 
 export function outcomeTemplate({ whatIf, open }: Player): View {
   if (whatIf === undefined) return nothing;
-  const { verdict, remarks = [] } = whatIf.run.whatIf ?? {};
-  // A drag that passes the scenario's own value shows the original run. Another scenario has its own verdict too.
+  const { verdict, remarks = [] } = whatIf.run.whatIf!;
+  // A drag that passes the scenario's own value shows the original run.
   if (verdict === undefined) return sentenceBar(open!);
   const condition = whatIf.changes.length === 1 ? whatIf.changes[0]!.result : undefined;
   const details = [verdict.text.slice(verdict.headline.length), condition, ...remarks].join(' ');

@@ -404,16 +404,12 @@ export class Player {
   async showExperiment(ref: ExperimentRef): Promise<void> {
     const page = this.page!;
     const { buttons, choices } = page.experiments!;
-    const experiment = (ref.of === 'task' ? buttons : choices)[ref.index]!;
+    const { label, gesture } = (ref.of === 'task' ? buttons : choices)[ref.index]!;
     const { scenario, writtenKind, panels } = page.run!.whatIf!;
-    const run =
-      'run' in experiment
-        ? experiment.run
-        : await this.#simulate({ scenario, writtenKind, panels, gesture: experiment.gesture });
+    const run = await this.#simulate({ scenario, writtenKind, panels, gesture });
     if (run === undefined) return;
-    const gesture = 'gesture' in experiment ? experiment.gesture : undefined;
-    this.#controls.get(page.id)?.reset(gesture?.do === 'set-controls' ? gesture.positions : undefined);
-    const changes = [{ action: `What-if: ${experiment.label}`, text: experiment.label }];
+    this.#controls.get(page.id)?.reset(gesture.do === 'set-controls' ? gesture.positions : undefined);
+    const changes = [{ action: `What-if: ${label}`, text: label }];
     this.whatIf = { run, changes, from: this.originalStep, experiment: ref, isControlled: ref.of === 'task' };
     this.goTo(Infinity);
   }

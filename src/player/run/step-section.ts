@@ -13,7 +13,7 @@ export function sectionInDeck(
   place: SectionPlace,
 ): string | undefined {
   const isInDeck = (see = ''): boolean => Object.hasOwn(deck.sections, see);
-  const isWhatIf = run.whatIf?.verdict !== undefined || run.jsonl !== original.jsonl;
+  const isWhatIf = run.whatIf?.verdict !== undefined;
   const notes = isWhatIf ? pinnedLinks(original, trace) : run.notes;
   // The preview of a drag has no sections of its own.
   const { subject, faults = [] } = run.sections ?? {};

@@ -4,14 +4,8 @@ import { experimentsOf } from '../../../notes/course/lessons';
 import type { ExperimentRef } from '../../../rpc/lesson';
 import type { Refusal } from '../../../scenario/edit/change';
 import { openDraft } from '../../../scenario/edit/draft';
-import type { Draft } from '../../../scenario/edit/draft';
-import { patchBetween } from '../../../scenario/edit/patch';
-import { selfContained } from '../../../scenario/edit/what-if';
 import type { Experiment } from '../../../scenario/experiment';
 import { scenarioIdOf } from '../../bundled-files';
-import { loadScenarioFiles } from '../../code/protocol-files';
-import { currentText } from '../../documents/extended-files';
-import { uriOf } from '../../gallery';
 import type { Host } from '../../host';
 import type { View } from '../../view/views';
 import type { OpenScenario } from '../open/open-scenario';
@@ -34,7 +28,7 @@ export async function showExperiment(
   if (!experiment) return reject(view, 'this lesson has no such experiment');
   latest.set(scenario, ref);
   await scenario.settled();
-  const next = await stepOf(host, scenario, experiment);
+  const next = await stepOf(scenario, experiment);
   if (latest.get(scenario) !== ref || !host.views.all.has(view)) return;
   if (!next.ok) return reject(view, next.message);
   const previous = stepsToRestore(scenario.whatIf);
@@ -43,24 +37,11 @@ export async function showExperiment(
   scenario.setWhatIf([{ ...next.step, words: experiment.label, experiment: ref, replaced }]);
 }
 
-async function stepOf(host: Host, scenario: OpenScenario, experiment: Experiment): Promise<NextStep | Refusal> {
+async function stepOf(scenario: OpenScenario, { gesture }: Experiment): Promise<NextStep | Refusal> {
   const opened = openDraft(scenario.whatIf[0]?.base ?? scenario.currentText, MODELS, scenario.files);
   if (!opened.ok) return opened;
-  if ('scenario' in experiment) return stepToScenario(host, opened.draft, experiment.scenario);
-  const { gesture } = experiment;
   const planned = nextStep([], opened.draft, gesture, undefined);
   if (!planned.ok) return planned;
   const step = gesture.do === 'set-controls' ? { ...planned.step, isControl: true as const } : planned.step;
   return withConsequence({ ...planned, step }, gesture, scenario.original?.run);
-}
-
-async function stepToScenario(host: Host, lesson: Draft, id: string): Promise<NextStep | Refusal> {
-  const other = (await host.gallery()).scenarios.find((each) => each.id === id)!;
-  const text = (await currentText(uriOf(other))) ?? '';
-  const opened = openDraft(text, MODELS, (await loadScenarioFiles(uriOf(other), text))?.files);
-  if (!opened.ok) return opened;
-  const draft = selfContained(opened.draft);
-  const patch = patchBetween(lesson, draft);
-  const step = { words: other.title, changesRun: true, patch, text: draft.text, base: lesson.text };
-  return { ok: true, draft, step: { ...step, isOtherScenario: true } };
 }

@@ -50,12 +50,10 @@ export function runTargetOf(
 }
 
 /** Removes the written sentences from a changed run. That needs the list of remedies, which activation must not load. */
-export async function scenarioToRun({ scenario, change, parse, trialSeed }: RunTarget): Promise<Scenario> {
+export async function scenarioToRun({ scenario, change }: RunTarget): Promise<Scenario> {
   if (change === undefined) return scenario;
   const { asChangedRun } = await import('../../../scenario/changed-run');
-  const { verdict } = scenario;
-  const keepsVerdict = parse.steps.at(-1)?.isOtherScenario === true && trialSeed === undefined;
-  return { ...asChangedRun(scenario, change), ...(keepsVerdict && verdict && { verdict }) };
+  return asChangedRun(scenario, change);
 }
 
 export function trackCurrentRun(

@@ -15,8 +15,6 @@ export interface WhatIfStep {
   readonly isSearchFailure?: true;
   /** Set for an experiment of a lesson, which is always the first step. */
   readonly experiment?: ExperimentRef;
-  /** Set if `text` is another bundled scenario, whose verdict stays valid. */
-  readonly isOtherScenario?: true;
   /** The what-if that this first step has replaced. *Undo* restores it. */
   readonly replaced?: readonly WhatIfStep[];
   /** The whole scenario after this step. */
