@@ -21,8 +21,9 @@ export function endingParts(player: Player, page: Page, open: OpenRun): ColumnPa
   const omissions = [open.lanesRemark, ...(player.whatIf ? [] : page.omissions)];
   return {
     note: html`${practiceTemplate(page.lesson!.ending)}<div class="p-offers">${chapterNoteLink(player)}</div>`,
-    experiments: html`${keyed(page.id, controlsTemplate(player, page))}<div class="p-offers">${remedyOffers(player, open)}${endingLinks(player, page)}</div>`,
-    rest: html`<div class="p-words">${passageTemplate(player, page)}${allCards(open)}${omissionsTemplate(omissions)}</div>
+    experiments: html`${keyed(page.id, controlsTemplate(player, page))}<div class="p-offers">${remedyOffers(player, open)}</div>`,
+    rest: html`<div class="p-offers">${endingLinks(player, page)}</div>
+      <div class="p-words">${passageTemplate(player, page)}${allCards(open)}${omissionsTemplate(omissions)}</div>
       ${foldsTemplate(player, page, open)}`,
   };
 }

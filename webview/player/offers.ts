@@ -1,6 +1,7 @@
 /** The what-ifs that a step offers, and the outcome of one. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { formatMoment } from '../../src/base/time';
 import { lookOfSentence } from '../../src/diagram/content/sentence';
 import type { OpenRun } from '../../src/player/run/open-run';
@@ -8,6 +9,7 @@ import type { Highlight } from '../../src/trace/highlight';
 import { captionSourceOf, messageCaption } from '../../src/trace/labels/caption';
 import { KIND } from '../../src/trace/trace';
 import type { EventDetails, Trace } from '../../src/trace/trace';
+import { withMarkedPhrase } from '../ui/marked-phrase';
 import type { Change, Player } from './player';
 import { sentenceBar } from './stage';
 
@@ -46,14 +48,16 @@ export function offersTemplate(player: Player, changes: readonly Change[]): Temp
     ${folded.length === 0 ? nothing : html`<details><summary>${folded.length} more</summary>${folded.map(button)}</details>`}`;
 }
 
-export function outcomeTemplate({ whatIf, open }: Player): View {
+export function outcomeTemplate({ whatIf, open, stop }: Player): View {
   if (whatIf === undefined) return nothing;
   const { verdict, remarks = [] } = whatIf.run.whatIf!;
   // A drag that passes the scenario's own value shows the original run.
   if (verdict === undefined) return sentenceBar(open!);
   const condition = whatIf.changes.length === 1 ? whatIf.changes[0]!.result : undefined;
   const details = [verdict.text.slice(verdict.headline.length), condition, ...remarks].join(' ');
-  return html`<p class="p-sentence p-verdict ${lookOfSentence(verdict)}" role="status" aria-label="Outcome"><b>${verdict.headline}</b>${details}</p>`;
+  const { phrase } = stop!.highlight;
+  const headline = guard([verdict.headline, phrase], () => withMarkedPhrase(verdict.headline, phrase));
+  return html`<p class="p-sentence p-verdict ${lookOfSentence(verdict)}" role="status" aria-label="Outcome"><b>${headline}</b>${details}</p>`;
 }
 
 /** Returns a what-if for each message that is delivered or dropped in the current step. */

@@ -63,11 +63,11 @@ export function choiceRunLinks(
 ): TemplateResult[] {
   const offered = feedbackOn(question, chosen).filter(({ choice }) => runs.indices.includes(choice));
   return offered.map(({ choice }) =>
-    runLink(`Show the run of ${choice === chosen ? 'your' : 'the right'} answer`, () => runs.show(choice)),
+    runLink(`Show the run of ${choice === chosen ? 'your' : 'the right'} prediction`, () => runs.show(choice)),
   );
 }
 
-/** Replaces the ending while the run of a choice is shown. */
+/** Replaces the ending while the run of a choice is shown. It omits the reason, which can describe the original run. */
 export function choiceRunTemplate(
   question: QuestionText,
   index: number,
@@ -77,7 +77,7 @@ export function choiceRunTemplate(
     ${question.setup === '' ? nothing : html`<div class="setup">${content(question.setup)}</div>`}
     <div class="ask">${content(question.ask)}</div>
     <ol role="list"><li>${choiceButton(question, index, index, { content, choose() {} })}</li></ol>
-    <div class="feedback"><div>${content(question.choices[index]!.reason)}</div></div>
+    <div class="feedback"><div>The diagram shows the run for this answer.</div></div>
   </div>`;
 }
 

@@ -4,6 +4,7 @@ import { isNodeView } from '../../../src/diagram/scene/viewpoint';
 import type { ResultBar } from '../../../src/trace/compare/stated-outcome';
 import type { Sentence } from '../../../src/trace/sentence';
 import { shownVerdict } from '../../store/run/shown-verdict';
+import { isLastStep } from '../../store/steps/step-position';
 import { currentHighlight, showsResult } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { createHeightHold } from '../../ui/hold-height';
@@ -58,11 +59,14 @@ export function createSentenceBar(store: Store): Part & { readonly element: HTML
   function showVerdict(run: Run, verdict: Sentence & ResultBar): void {
     const { event, headline, text } = verdict;
     const look = lookOfSentence(verdict);
-    if (element.textContent !== text || element.querySelector('b') === null)
-      element.replaceChildren(
-        Object.assign(document.createElement('b'), { textContent: headline }),
-        text.slice(headline.length),
-      );
+    // Only the last step highlights the cause in the diagram.
+    const phrase = isLastStep(store) ? verdict.highlight?.phrase : undefined;
+    const hasText = element.textContent === text && element.querySelector('b') !== null;
+    if (!hasText || element.querySelector('mark')?.textContent !== phrase) {
+      const bold = document.createElement('b');
+      bold.append(...withMarkedPhrase(headline, phrase));
+      element.replaceChildren(bold, text.slice(headline.length));
+    }
     shown = { run, event };
     element.hidden = false;
     element.className = `sentence-bar what-if ${look}`;

@@ -21,7 +21,7 @@ export interface Experiments {
   dock(run: Run): Template;
   /** Undefined until the reader has answered, and has seen the lesson's own result. */
   choiceRuns(run: Run): ChoiceRuns | undefined;
-  endingLinks(run: Run): TemplateResult[];
+  endingLinks(run: Run): Template;
 }
 
 export function createExperiments(store: Store, transport: Transport, visit: FirstVisit): Experiments {
@@ -44,8 +44,8 @@ export function createExperiments(store: Store, transport: Transport, visit: Fir
     endingLinks(run) {
       const { question, answer } = run;
       const runs = choiceRuns(run);
-      if (runs === undefined || question === undefined || question.isAfterResult) return [];
-      return choiceRunLinks(question, answer!, runs);
+      if (runs === undefined || question === undefined || question.isAfterResult) return nothing;
+      return html`<div class="offers">${choiceRunLinks(question, answer!, runs)}</div>`;
     },
   };
 

@@ -65,7 +65,8 @@ export function createLessonColumn(
     layOut(run) {
       const screen = screenOf(run);
       if (screen === 'form') annotatedStep = store.step;
-      const position = screen === 'ending' ? run.info.scenarioId : `${store.step} ${currentStop(store, run).key}`;
+      const isRule = screen === 'ending' && run.info.experiment?.of !== 'choice';
+      const position = isRule ? run.info.scenarioId : `${store.step} ${currentStop(store, run).key}`;
       layOutColumn(side.querySelector<HTMLElement>('.lesson')!, {
         key: `${screen} ${position} ${firstTab.linkedSection(run)}`,
         inputs: [
@@ -135,7 +136,7 @@ export function createLessonColumn(
           text,
           note: [practiceTemplate(run.info.lesson!.ending), chapterNote],
           experiments: experiments(run),
-          rest: [ownNotes, insertLink(), passages, notedVariants(run)],
+          rest: [endingLinks(run), ownNotes, insertLink(), passages, notedVariants(run)],
         };
     }
   }
@@ -186,6 +187,6 @@ export function createLessonColumn(
     const offer = findOffer(run, controls.all);
     return html`${task(run)}
       ${controls.element}
-      <div class="offers">${offer && remedyButtons(why, offer)}${endingLinks(run)}${next.puzzleLink()}</div>`;
+      <div class="offers">${offer && remedyButtons(why, offer)}${next.puzzleLink()}</div>`;
   }
 }
