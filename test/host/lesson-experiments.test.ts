@@ -1,0 +1,92 @@
+/** The experiments of a lesson, beside the reader's own changes and the tabs. */
+// @module-tag slow
+import { expect, test } from 'vitest';
+import { experimentsOf } from '../../src/notes/course/lessons';
+import type { ViewMessage } from '../../src/rpc/messages';
+import { lessonWindow } from './lesson-window';
+
+const WITH_KEY = 'reply-lost-with-key';
+const UNDO: ViewMessage = { type: 'whatIf', what: 'undo' };
+const NEXT: ViewMessage = { type: 'openNext' };
+const task = (index: number): ViewMessage => ({ type: 'showExperiment', experiment: { of: 'task', index } });
+
+/** Answers wrongly, and crashes a node. */
+async function withOwnChange() {
+  const lesson = await lessonWindow(WITH_KEY);
+  const original = lesson.page().events;
+  await lesson.send({ type: 'predicted', how: 'wrong' });
+  await lesson.settled(lesson.window.execute('faultline.crashHere', { event: 3 }));
+  const { whatIf, events } = lesson.page();
+  expect(events).not.toBe(original);
+  return { ...lesson, original, own: { whatIf, events } };
+}
+
+test('each button starts from the original run, and Next lesson then closes the tab', async () => {
+  const { page, send, tabs } = await lessonWindow('raft-election');
+  const original = page().events;
+  await send(task(0));
+  const first = page().events;
+  await send(task(1));
+  expect(page().whatIf).toBe(experimentsOf('raft-election').buttons[1]!.label);
+  expect(new Set([original, first, page().events]).size).toBe(3);
+  await send(task(0));
+  expect(page().events).toBe(first);
+  await send(UNDO);
+  expect(page()).toMatchObject({ whatIf: '', events: original });
+  await send(task(0));
+  await send(NEXT);
+  expect(tabs()).toEqual([expect.not.stringMatching('raft-election')]);
+});
+
+test('Next lesson closes a tab whose control has moved, and Answer again asks its question', async () => {
+  const { page, send, tabs, answerAgain } = await lessonWindow('reply-lost');
+  const original = page().events;
+  await send({ type: 'predicted', how: 'wrong' });
+  await send({ type: 'request', id: 2, method: 'controls', args: { run: page().run } });
+  await send({ type: 'request', id: 2, method: 'setControl', args: { key: 1, control: 1, positions: [0, 1] } });
+  expect(page().whatIf).not.toBe('');
+  await send(NEXT);
+  expect(tabs()).toEqual([WITH_KEY]);
+  await answerAgain();
+  expect(page()).toMatchObject({ whatIf: '', events: original, commands: ['predict'] });
+});
+
+test('a run that equals another lesson does not open that lesson, whose question is still asked', async () => {
+  const { page, send, tabs } = await lessonWindow('reply-lost');
+  await send({ type: 'showExperiment', experiment: { of: 'choice', index: 1, answer: 1 } });
+  expect([page().whatIf, tabs()]).toEqual([expect.stringContaining('Idempotency key'), ['reply-lost']]);
+  await send(NEXT);
+  expect([page().commands, tabs()]).toEqual([expect.arrayContaining(['predict']), [WITH_KEY]]);
+});
+
+test('the reader’s own change survives an experiment, a reload and Keep, and it keeps the tab', async () => {
+  const { window, page, send, settled, tabs, own } = await withOwnChange();
+  await send(task(0));
+  const { whatIf, events } = page();
+  expect(whatIf).toBe(experimentsOf(WITH_KEY).buttons[0]!.label);
+  await settled(window.reload());
+  await send(UNDO);
+  expect(page()).toMatchObject(own);
+  await send({ type: 'whatIf', what: 'redo' });
+  expect(page()).toMatchObject({ whatIf, events });
+  await send(NEXT);
+  expect(tabs()).toEqual([WITH_KEY, 'cannot-tell-apart']);
+
+  await settled(window.execute('faultline.openItem', WITH_KEY));
+  await send({ type: 'whatIf', what: 'keep' });
+  await settled(window.execute('faultline.openItem', WITH_KEY));
+  expect(page()).toMatchObject(own);
+});
+
+test('Answer again suspends the reader’s own change in a restored tab, until Undo', async () => {
+  const { window, page, send, settled, answerAgain, original, own } = await withOwnChange();
+  await send(NEXT);
+  await settled(window.reload());
+  await answerAgain();
+  expect(page()).toMatchObject({ events: original, whatIf: expect.stringContaining('Undo'), commands: ['predict'] });
+  await send(task(0));
+  await send({ type: 'showExperiment' });
+  expect(page().events).toBe(original);
+  await send(UNDO);
+  expect(page()).toMatchObject(own);
+});

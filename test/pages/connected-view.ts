@@ -1,0 +1,42 @@
+/** Connects the built view in Chromium to the real extension in a fake window. */
+import type { Page } from 'playwright-core';
+import type { HostMessage, ViewMessage } from '../../src/rpc/messages';
+import type { FakeWindow } from '../host/walk/fake/window';
+import type { Site } from './site';
+import type { ThemeName } from './themes';
+
+/** Replaces the fake host. Playwright transfers typed arrays, but no `ArrayBuffer`. */
+const BRIDGE = `
+  for (const weight of ['400', '700']) document.fonts.add(new FontFace('Arimo', 'url(/arimo-' + weight + '.ttf)', { weight }));
+  window.acquireVsCodeApi = () => ({
+    postMessage: (message) => void toHost(message),
+    getState: () => JSON.parse(sessionStorage.state ?? 'null'),
+    setState: (state) => (sessionStorage.state = JSON.stringify(state)),
+  });
+  addEventListener('message', function restore({ data }) {
+    if (data?.packed instanceof Uint8Array) data.packed = data.packed.buffer;
+    else if (data && typeof data === 'object' && !ArrayBuffer.isView(data))
+      for (const value of Object.values(data)) restore({ data: value });
+  });`;
+
+/** Shows the active tab in `page`. Resolves to a function that runs an action in the window until that is idle. */
+export async function connectView(page: Page, site: Site, host: FakeWindow, theme: ThemeName = 'light') {
+  const fake = host.tabs.activeTabGroup.activeTab!.panel!.page!;
+  let queue = Promise.resolve();
+  const inHost = (action: () => unknown): Promise<void> => (queue = queue.then(action).then(() => host.clock.settle()));
+  fake.receive = (message: HostMessage) =>
+    // The page may have been closed or reloaded.
+    void page.evaluate((data) => window.postMessage(data, '*'), transferable(message)).catch(() => {});
+  await page.exposeFunction('toHost', (message: ViewMessage) => void inHost(() => fake.send(message)));
+  await page.route('**/fake-host.js', (route) => route.fulfill({ contentType: 'text/javascript', body: BRIDGE }));
+  await page.goto(site.addView({ theme, state: undefined, globals: {} }));
+  await page.locator('.lesson').waitFor();
+  return inHost;
+}
+
+function transferable(value: unknown): unknown {
+  if (value instanceof ArrayBuffer) return new Uint8Array(value);
+  if (Array.isArray(value)) return value.map(transferable);
+  if (value === null || typeof value !== 'object' || ArrayBuffer.isView(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, transferable(each)]));
+}

@@ -1,0 +1,160 @@
+// @module-tag slow
+/** The buttons of a task and the runs of the answers, in the editor with the real host, and in the player. */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { sharedBrowser } from '../browser';
+import { root } from '../bundled';
+import { lessonWindow } from '../host/lesson-window';
+import { connectView } from './connected-view';
+import { EDITOR, PLAYER } from './lesson-reader';
+import { LAPTOP } from './lessons/editor-fit';
+import { openSite } from './site';
+import type { Site } from './site';
+
+let site: Site;
+let folder: string;
+beforeAll(async () => {
+  site = await openSite();
+  folder = mkdtempSync(join(tmpdir(), 'faultline-experiments-'));
+  const links = ['reply-lost', 'raft-election'].map(
+    (id) => `## ${id}\n\n[Run](faultline:/scenarios/ch8/${id}.scenario.yaml)`,
+  );
+  writeFileSync(join(folder, 'club.md'), `# Club\n\n${links.join('\n\n')}`);
+  for (const options of [['full.html'], ['small.html', '--no-what-if']])
+    execFileSync(process.execPath, [join(root, 'dist', 'cli.js'), 'export', 'club.md', '--out', ...options], {
+      cwd: folder,
+    });
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function newPage(viewport: typeof LAPTOP): Promise<Page> {
+  const page = await (await sharedBrowser()).newPage({ viewport, reducedMotion: 'reduce' });
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  onTestFinished(async () => {
+    await page.close();
+    expect(errors).toEqual([]);
+  });
+  return page;
+}
+
+async function openEditor(id: string) {
+  const lesson = await lessonWindow(id);
+  const page = await newPage(LAPTOP);
+  const inHost = await connectView(page, site, lesson.window);
+  return { page, answerAgain: () => inHost(lesson.answerAgain) };
+}
+
+async function openPlayer(id: string, file = 'full.html') {
+  const page = await newPage({ width: 1280, height: 720 });
+  await page.goto(`${pathToFileURL(join(folder, file)).href}#${id}/1`);
+  return { page };
+}
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+/** Presses a button until a stop has `selector`. Consecutive stops have different texts. */
+async function pressUntil(page: Page, name: 'Next' | 'Back', selector: string): Promise<void> {
+  const text = () => page.locator('.column-sheet > .column-text').innerText();
+  for (let before = await text(); (await page.locator(selector).count()) === 0; before = await text()) {
+    await button(page, name).click();
+    await expect.poll(text).not.toBe(before);
+  }
+}
+
+async function answer(page: Page, choice: number): Promise<void> {
+  await pressUntil(page, 'Next', '.choice:enabled');
+  await page.locator('.choice').nth(choice).click();
+  await page.getByRole('group', { name: 'Answer', exact: true }).waitFor();
+}
+
+async function expectAnswer(page: Page, marks: readonly string[]): Promise<void> {
+  await expect.poll(() => page.locator('.choice kbd').allInnerTexts()).toEqual(marks);
+}
+
+describe.each([
+  { view: 'editor', open: openEditor, selectors: EDITOR },
+  { view: 'player', open: openPlayer, selectors: PLAYER },
+])('in the $view', ({ open, selectors }) => {
+  const expectVerdict = (page: Page, words: RegExp) =>
+    expect.poll(() => page.locator(selectors.result).innerText()).toMatch(words);
+
+  test('the feedback shows the runs of both answers, and one action returns to the question', async () => {
+    const { page } = await open('reply-lost');
+    await answer(page, 0);
+    await button(page, 'Show this run').first().click();
+    await page.locator('.choice-run [data-result=wrong]').waitFor();
+    await expectVerdict(page, /twice/);
+    await button(page, 'Back to the question').click();
+    await expectAnswer(page, ['✕', '✓', '3']);
+
+    await button(page, 'Show this run').last().click();
+    await expectVerdict(page, /once/);
+    await button(page, 'Undo').first().click();
+    await expectAnswer(page, ['✕', '✓', '3']);
+    await pressUntil(page, 'Next', '.rule');
+    await expectVerdict(page, /twice/);
+  });
+
+  test('the run of a prediction waits for the result, and the task stays in place while its buttons run', async () => {
+    const { page } = await open('raft-election');
+    await answer(page, 1);
+    expect(await page.locator('.run-link').count()).toBe(0);
+    await pressUntil(page, 'Next', '.rule');
+    await button(page, 'Show the run of the right prediction').click();
+    await button(page, 'Back to the question').click();
+    await expectAnswer(page, ['✓', '✕', '3']);
+    await button(page, 'Show this run').waitFor();
+
+    await pressUntil(page, 'Next', '.rule');
+    const buttons = page.getByRole('group', { name: 'Task' }).getByRole('button');
+    await buttons.first().hover();
+    const place = await buttons.first().boundingBox();
+    for (const [index, words] of [/three of five/, /two of five/].entries()) {
+      await buttons.nth(index).click();
+      await expectVerdict(page, words);
+      await expect.poll(() => buttons.nth(index).getAttribute('aria-pressed')).toBe('true');
+      await expect.poll(() => buttons.first().boundingBox()).toEqual(place);
+    }
+    await button(page, 'Back').click();
+    await expect.poll(() => page.locator('.task-dock').innerText()).toContain('Can s4 still win');
+  });
+});
+
+test('the editor names the gesture at its step, and Answer again asks in spite of the change', async () => {
+  const { page, answerAgain } = await openEditor('reply-lost-with-key');
+  await answer(page, 0);
+  await pressUntil(page, 'Next', '.rule');
+  await page.locator('.diagram .view').press('ArrowLeft');
+  await page.locator('.task-dock .task-hint').waitFor();
+  await page.keyboard.press('l');
+  await page.locator('.heading').getByText('Idempotency key', { exact: true }).waitFor();
+  await answerAgain();
+  await page.locator('.introduction').waitFor();
+  await answer(page, 2);
+  await expectAnswer(page, ['1', '2', '✓']);
+});
+
+test('the editor returns to the answer after a reload', async () => {
+  const { page } = await openEditor('reply-lost');
+  await answer(page, 0);
+  await button(page, 'Show this run').last().click();
+  await page.locator('.choice-run').waitFor();
+  await page.reload();
+  await button(page, 'Back to the question').click();
+  await expectAnswer(page, ['✕', '✓', '3']);
+});
+
+test('a player without what-ifs has no task and no link to a run', async () => {
+  const { page } = await openPlayer('raft-election', 'small.html');
+  await answer(page, 0);
+  await pressUntil(page, 'Next', '.rule');
+  expect(await page.locator('.try, .task-buttons, .run-link').count()).toBe(0);
+  await pressUntil(page, 'Back', '.feedback');
+  expect(await page.locator('.run-link').count()).toBe(0);
+});
