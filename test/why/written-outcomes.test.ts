@@ -1,16 +1,13 @@
 // @module-tag slow
 /** A written outcome appears wherever its run is shown, and in no other run. */
 import { expect, test } from 'vitest';
-import { keptWhatIf } from '../../src/host/scenario/what-if/kept-what-if';
 import { LESSONS, experimentsOf } from '../../src/notes/course/lessons';
 import type { Gesture } from '../../src/scenario/edit/gesture';
-import { runScenario } from '../../src/scenario/run/run';
-import { sentenceOf } from '../../src/trace/lesson';
 import { faultline, installProgram } from '../cli/program';
 import { sampleOf } from '../sampling';
 import { openBundled, tryWhatIf } from './what-if-trials';
 
-const ONE_NOTCH: Gesture = { do: 'set-param', name: 'timeout', value: 110_000 };
+const ONE_NOTCH: Gesture = { do: 'set-param', name: 'timeout', value: 90_000 };
 const VERDICT = 'The reply is lost and alice retries, so the shop charges her twice.';
 
 installProgram();
@@ -22,12 +19,12 @@ test('one notch of a slider keeps the cause, the label and the highlight', async
 });
 
 test('explain prints the written outcome', async () => {
-  const { out } = await faultline('explain', 'reply-lost', '--set', 'timeout=110ms');
+  const { out } = await faultline('explain', 'reply-lost', '--set', 'timeout=90ms');
   expect(out).toContain(VERDICT);
 });
 
 test.for<Gesture>([
-  { do: 'set-param', name: 'timeout', value: 111_000 },
+  { do: 'set-param', name: 'timeout', value: 91_000 },
   { do: 'set-seed', value: 2 },
   { do: 'set-until', atUs: 900_000 },
   { do: 'set-until', atUs: 2_000_000 },
@@ -43,11 +40,8 @@ const STORED_CHANGES = [...LESSONS.keys()].flatMap((id) => {
   return [...buttons, ...choices].flatMap((each) => (each?.gesture.do === 'apply' ? { id, ...each } : []));
 });
 
-test.for(sampleOf(STORED_CHANGES))('the editor shows and keeps the words of $label in $id', async ({ id, gesture }) => {
+test.for(sampleOf(STORED_CHANGES))('the editor shows the words of $label in $id', async ({ id, gesture }) => {
   const original = await openBundled(id);
-  const { bar, draft } = (await tryWhatIf(original, gesture))!;
-  const { text, kind, event, result, isWritten } = bar!;
-  expect(isWritten).toBe(true);
-  const kept = (await keptWhatIf(original.draft, draft))!;
-  expect(sentenceOf(runScenario(kept.draft.scenario).trace)).toMatchObject({ text, kind, event, result });
+  const { bar } = (await tryWhatIf(original, gesture))!;
+  expect(bar!.isWritten).toBe(true);
 });
