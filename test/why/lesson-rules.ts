@@ -11,6 +11,10 @@ export interface LessonRule {
 }
 
 const always = (): boolean => true;
+const never = (): boolean => false;
+
+/** The design protects the rule at every position. */
+const safe: LessonRule = { isProtected: always, breaks: never };
 
 /** A switch whose other position breaks the rule. */
 const remedy = (on: unknown = true): LessonRule => ({ isProtected: (value) => value === on, breaks: always });
@@ -21,7 +25,14 @@ function timing(breaks: (ms: number) => boolean, on?: unknown): LessonRule {
 }
 
 function tradeOff(pays: (ms: number, second: unknown) => boolean): LessonRule {
-  return { isProtected: () => false, breaks: pays, isTradeOff: true };
+  return { isProtected: never, breaks: pays, isTradeOff: true };
+}
+
+/** Ada receives the even messages before the lost one. Ben receives the odd ones, and needs three. */
+function attacksAlone(adaNeeds: number, lostMessage: number): boolean {
+  const adaAttacks = lostMessage > 2 * adaNeeds;
+  const benAttacks = lostMessage > 5;
+  return adaAttacks !== benAttacks;
 }
 
 const quorum: LessonRule = { isProtected: (w: number, r: number) => w + r > 3, breaks: always };
@@ -35,6 +46,8 @@ export const LESSON_RULES: { readonly [scenario: string]: LessonRule } = {
   'cap-refuse': tradeOff((healsMs) => healsMs > 2_000),
   'rolling-upgrade-loses-field': remedy(),
   'rolling-upgrade-keeps-field': remedy(),
+  // The canary's eighth request is the first that fails.
+  'canary-short': { isProtected: never, breaks: (requests: number) => requests < 8 },
 
   // The primary crashes when its acknowledgement arrives, which takes 10 ms.
   'replication-asynchronous': {
@@ -45,6 +58,10 @@ export const LESSON_RULES: { readonly [scenario: string]: LessonRule } = {
   },
   'replication-semi-synchronous': { isProtected: (standbys: number) => standbys > 0, breaks: always },
   'commit-remote-write': remedy('on'),
+  // A standby that needs a full copy loses no write.
+  'follower-catches-up': { isProtected: never, breaks: never },
+  // The failover loses the write before the old leader rejoins.
+  'leader-fails': { isProtected: never, breaks: always },
   // The leader is paused for 4 s.
   'failover-automatic-slowdown': timing((timeoutMs) => timeoutMs <= 4_000),
   'split-brain-stonith': remedy(),
@@ -60,6 +77,7 @@ export const LESSON_RULES: { readonly [scenario: string]: LessonRule } = {
   'shard-hash-sequential': remedy('hash'),
   'shard-hash-hot-key': { isProtected: (salts: number) => salts > 1, breaks: always },
   'stale-map-trusted': remedy(),
+  'index-global-stale': tradeOff((queryMs) => queryMs < 30),
 
   'isolation-dirty-read': remedy('read-committed'),
   'isolation-read-skew': remedy('snapshot'),
@@ -67,6 +85,7 @@ export const LESSON_RULES: { readonly [scenario: string]: LessonRule } = {
   'isolation-lost-update': remedy('snapshot'),
   'isolation-write-skew': remedy('ssi'),
   'isolation-double-booking': remedy('ssi'),
+  'isolation-write-skew-locks': safe,
   'list-in-place': remedy('journal'),
   'photos-output-not-synced': remedy(),
   'photos-safe': remedy(),
@@ -91,6 +110,9 @@ export const LESSON_RULES: { readonly [scenario: string]: LessonRule } = {
   'lease-expires': lease,
   'lease-expires-fenced': lease,
   'replica-restarts': remedy('synced'),
+  'chat-lamport-clocks': { isProtected: never, breaks: (clock) => clock === 'lamport', isTradeOff: true },
+  'generals-three-lieutenant-lies': remedy('signed'),
+  'two-generals': { isProtected: never, breaks: attacksAlone },
 
   'later-reader-sees-less': timing((lagMs) => lagMs > 80),
   'read-fits-no-order': timing((delayMs) => delayMs > 70),
@@ -99,4 +121,5 @@ export const LESSON_RULES: { readonly [scenario: string]: LessonRule } = {
   'quorum-linearizable': remedy(),
   'causal-during-partition': remedy(),
   'lamport-name-claims': timing((latencyMs) => latencyMs >= 20),
+  'log-first-claim-wins': safe,
 };

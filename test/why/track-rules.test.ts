@@ -176,7 +176,9 @@ describe('a changed run', () => {
   test('names the operation that times out despite a remedy', async () => {
     const original = await openBundled('reply-lost');
     const { bar } = (await move(original, original, [0, 1]))!;
-    expect(bar!.text).toBe('alice’s charge now times out. No order is charged twice.');
+    expect(bar!.text).toBe(
+      'The shop recognizes the key, so alice is charged only once. But both of her attempts time out.',
+    );
   });
 
   test('of a latency lesson states the latency', async () => {

@@ -72,7 +72,7 @@ describe('a violation of linearizability', () => {
     expect(remedy.draft.scenario.expect.map(expectationText)).toContain('linearizable: kv');
     expect(sentenceOf(remedy.run.trace)).toMatchObject({
       event: find(remedy.run.trace, { kind: 'return', node: 'dave' }),
-      text: expect.stringContaining('The history is linearizable'),
+      text: expect.stringContaining('bob and dave both read from the leader'),
       kind: 'remedy',
     });
     const failure = await kept(remedy, param('readFrom', 'sticky'));
