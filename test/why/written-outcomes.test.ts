@@ -1,8 +1,11 @@
 // @module-tag slow
 /** A written outcome appears wherever its run is shown, and in no other run. */
 import { expect, test } from 'vitest';
+import { keptWhatIf } from '../../src/host/scenario/what-if/kept-what-if';
 import { LESSONS, experimentsOf } from '../../src/notes/course/lessons';
 import type { Gesture } from '../../src/scenario/edit/gesture';
+import { runScenario } from '../../src/scenario/run/run';
+import { sentenceOf } from '../../src/trace/lesson';
 import { faultline, installProgram } from '../cli/program';
 import { sampleOf } from '../sampling';
 import { openBundled, tryWhatIf } from './what-if-trials';
@@ -40,8 +43,20 @@ const STORED_CHANGES = [...LESSONS.keys()].flatMap((id) => {
   return [...buttons, ...choices].flatMap((each) => (each?.gesture.do === 'apply' ? { id, ...each } : []));
 });
 
-test.for(sampleOf(STORED_CHANGES))('the editor shows the words of $label in $id', async ({ id, gesture }) => {
+test.for(sampleOf(STORED_CHANGES))('the editor shows and keeps the words of $label in $id', async ({ id, gesture }) => {
   const original = await openBundled(id);
-  const { bar } = (await tryWhatIf(original, gesture))!;
-  expect(bar!.isWritten).toBe(true);
+  const { bar, draft } = (await tryWhatIf(original, gesture))!;
+  const { text, kind, event, result, isWritten } = bar!;
+  expect(isWritten).toBe(true);
+  const kept = (await keptWhatIf(original.draft, draft))!;
+  expect(sentenceOf(runScenario(kept.draft.scenario).trace)).toMatchObject({ text, kind, event, result });
+});
+
+test('a kept position has its written outcome', async () => {
+  const original = await openBundled('reads-go-back');
+  const controls = original.draft.scenario.controls!;
+  const positions = controls.map(({ own }) => own).with(0, 0);
+  const { bar, draft } = (await tryWhatIf(original, { do: 'set-controls', controls, positions }))!;
+  const kept = (await keptWhatIf(original.draft, draft))!;
+  expect(bar).toMatchObject({ isWritten: true, text: kept.draft.value.verdict!.text });
 });

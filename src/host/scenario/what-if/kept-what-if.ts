@@ -21,6 +21,7 @@ import type { Highlight } from '../../../trace/highlight';
 import { sentenceOf } from '../../../trace/lesson';
 import type { Trace } from '../../../trace/trace';
 import { ruleOf } from '../../../why/outcome/protection';
+import { outcomeWithSetup } from '../../../why/outcome/written';
 import { addedChoices, appliesToChange } from '../../../why/parameters';
 import { NEVER } from '../../slices';
 import type { Cancellation } from '../../slices';
@@ -95,7 +96,7 @@ async function canonicalVersion(
   const settings = withoutStatements(withCanonicalSettings(original, edited));
   let version = await versionOf(draftWith(edited, settings), cancellation);
   if (version === undefined) return undefined;
-  for (const normalize of [withMinimalUntil, withSortedLists]) {
+  for (const normalize of normalizationsOf(version.draft)) {
     const value = normalize(original, version);
     if (isSameScenario(value, version.draft.value)) continue;
     const candidate = await versionOf(draftWith(edited, value), cancellation);
@@ -103,6 +104,13 @@ async function canonicalVersion(
     if (isSameRun(candidate.run.trace, version.run.trace)) version = candidate;
   }
   return version;
+}
+
+/** A written outcome belongs to one order of the lists, and may belong to one `until`. */
+function normalizationsOf({ scenario }: Draft): (typeof withMinimalUntil)[] {
+  const outcome = outcomeWithSetup(scenario.world);
+  if (outcome === undefined) return [withMinimalUntil, withSortedLists];
+  return outcome.change?.setsUntil === true ? [] : [withMinimalUntil];
 }
 
 /** A gesture can extend `until`, and a later gesture can make that unnecessary. */
