@@ -69,7 +69,7 @@ const CASES: readonly (readonly [id: string, change: Change, kind: string, text:
   ],
   ['failover-automatic-slowdown', crash('db-1', 9_031), 'failure', /lacks “tea”, which was acknowledged/],
   ['commit-all-yes', lose({ type: 'Yes' }), 'neutral', /transaction aborts\.(?!.*may still fail)/],
-  ['isolation-double-booking', set('level', 'ssi'), 'remedy', /^bob’s commit now fails .* There is no write skew\.$/],
+  ['isolation-double-booking', set('level', 'ssi'), 'remedy', /^Each insert matches .* the database aborts bob\.$/],
   [
     'canary-long',
     lose({ type: 'Visit', to: 'canary', nth: 15 }),

@@ -45,7 +45,9 @@ export function impactOf(run: ObservedRun, baseline: Baseline, { effect, violati
   const lacksDecision = nodes?.kind === 'undecided' || (nodes?.kind === 'leader' && nodes.after.length === 0);
   // A remark already describes the step that a lagging replica misses, and another leader takes other steps.
   const isExplained = violations.some(({ severity }) => severity === 'remark') || nodes?.kind === 'leader';
-  const missingStep = (isExplained ? undefined : effect?.missingStep) ?? effect?.skippedCrash;
+  const steps = [isExplained ? undefined : effect?.missingStep, effect?.skippedCrash].flatMap((step) => step ?? []);
+  // A step with several clauses is hard to negate, so a simple one has priority.
+  const missingStep = steps.find(({ isCompound }) => isCompound !== true) ?? steps[0];
   const pairs = pairOperations(after, before);
   const lacksOperation = pairs.some((pair) => pair.after === undefined && !isSkipped(pair, after));
   const isUnchecked = baseline.isChecked && run.trace.lesson?.hasChecked?.(baseline.rule.properties) !== true;
