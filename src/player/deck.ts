@@ -3,6 +3,7 @@ import type { SvgFold } from '../formats/svg/options';
 import type { LessonText } from '../rpc/lesson';
 import type { RunSections } from '../rpc/run-sections';
 import type { Gesture } from '../scenario/edit/gesture';
+import type { LessonExperiments } from '../scenario/experiment';
 import type { PanelsSpec } from '../scenario/scenario';
 import type { SpreadData } from '../trace/figures/data';
 import type { Sentence, EffectOrder, Recovery } from '../trace/lesson';
@@ -84,6 +85,8 @@ export interface Page {
   readonly run?: Run;
   readonly remedy?: Remedy | undefined;
   readonly timeline?: TimelineSteps;
+  /** The experiments of a lesson: for its task, and by the index of a choice. Absent in a player without what-ifs. */
+  readonly experiments?: LessonExperiments | undefined;
 }
 
 export interface FormerPage {
@@ -191,7 +194,7 @@ export interface WhatIfBase {
   readonly verdict?: ResultBar;
   readonly remarks?: readonly string[];
   readonly controls?: readonly Control[] | undefined;
-  /** The main picture for the controls, without captions. Absent if it needs other runs, which have no budget. */
+  /** The main picture for controls and experiments, without captions. Absent if it needs other runs. */
   readonly panels?: PanelsSpec | undefined;
   /** The links of the scenario's notes, and the other sections that can be the subject of a what-if. */
   readonly links?: readonly { readonly at: EventRule | undefined; readonly see: string }[];

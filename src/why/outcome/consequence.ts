@@ -14,6 +14,11 @@ export function gestureUs(gesture: Gesture): number {
   return ('atUs' in gesture && gesture.atUs) || 0;
 }
 
+/** A run whose length the gesture sets is not extended. */
+export function setsUntil(gesture: Gesture): boolean {
+  return gesture.do === 'set-until' || (gesture.do === 'apply' && gesture.setsUntil === true);
+}
+
 /**
  * Returns the time of the last response, violation or change of role that only the changed run has after its end.
  * Returns 0 if a run could not be continued.
@@ -40,6 +45,13 @@ export function extendedTo(draft: Draft, atUs: number): Draft {
 export function scenarioExtendedTo(scenario: Scenario, atUs: number): Scenario {
   const { world } = scenario;
   return atUs <= world.untilUs ? scenario : { ...scenario, world: { ...world, untilUs: wholeMsUs(atUs) } };
+}
+
+/** Whether `untilUs` can be the result of an extension to `consequenceUs`. */
+export function endsAtMilestone({ operations, violations, roles, decisions }: Milestones, untilUs: number): boolean {
+  const responses = operations.flatMap(({ returnedUs }) => returnedUs ?? []);
+  const others = [...violations, ...roles, ...decisions].map(({ atUs }) => atUs);
+  return [...responses, ...others].some((atUs) => wholeMsUs(atUs) === untilUs);
 }
 
 function wholeMsUs(us: number): number {

@@ -125,10 +125,12 @@ export function trackCurrentRun(
   async function runAndShow(target: RunTarget, cancellation: Cancellation): Promise<Finished | undefined> {
     const { scenario, parse, trialSeed } = target;
     const { world } = parse.shown.scenario!;
+    const experiment = trialSeed === undefined ? parse.steps.at(-1)?.experiment : undefined;
     const writability: Writability = {
       ...source.writability,
       ...(trialSeed !== undefined && { tried: { seed: trialSeed, written: world.seed } }),
       ...(changesRun(parse.steps) && { isWhatIf: true }),
+      ...(experiment && { experiment }),
     };
     return (await import('../run/scenario-run')).runLive(scenario, writability, cancellation, (run) => {
       if (cancellation.isCancellationRequested) return;
