@@ -3,6 +3,7 @@
 //   node scripts/look.mjs FILE... --theme light,dark --size 1280x720,420x800 --keys End,w --to FOLDER
 // Themes: dark, light, hc-dark, hc-light. The keys are sent to the diagram in order. Screenshots are written to
 // .cache/looks unless --to is given. The side bar is open, as on a reader's laptop, except in a narrow window.
+// --chat selects VS Code's default layout, in which Chat takes a part of the editor's width.
 import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -11,7 +12,7 @@ import { chromiumArgs, ensureChromium } from './vscode/ensure-chromium.mjs';
 import { packageVsix, vsix } from './package.mjs';
 import { cacheDir, fail, profileDir, root, say } from './shell.mjs';
 import { prepareWorkspace } from './vscode/suite.mjs';
-import { withoutGit, writeSettings } from './vscode/profile.mjs';
+import { defaultLayout, withoutGit, writeSettings } from './vscode/profile.mjs';
 import { logIn } from './vscode/password.mjs';
 import { startServer } from './vscode/server.mjs';
 import { waitForStableDom, frameWith } from './vscode/workbench-page.mjs';
@@ -32,6 +33,7 @@ const { values, positionals: files } = parseArgs({
     size: { type: 'string', default: '1280x720' },
     keys: { type: 'string', default: '' },
     to: { type: 'string', default: join(cacheDir, 'looks') },
+    chat: { type: 'boolean', default: false },
     packed: { type: 'boolean', default: false },
   },
 });
@@ -81,6 +83,7 @@ const EDITOR_ASSOCIATIONS = Object.fromEntries(
 );
 const settings = (theme) => ({
   ...withoutGit,
+  ...(values.chat ? defaultLayout : {}),
   'workbench.editorAssociations': EDITOR_ASSOCIATIONS,
   'workbench.colorTheme': THEMES[theme],
 });

@@ -17,6 +17,12 @@ const quietSettings = {
   'security.workspace.trust.enabled': false,
 };
 
+/** Restores VS Code's default layout, which shows Chat. A setting that is `undefined` is not written. */
+export const defaultLayout = {
+  'workbench.secondarySideBar.defaultVisibility': undefined,
+  'chat.disableAIFeatures': undefined,
+};
+
 /** Settings for tests and screenshots. Their folders are inside this repository, which Git would offer to open. */
 export const withoutGit = { 'git.enabled': false };
 
