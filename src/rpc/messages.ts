@@ -501,6 +501,8 @@ export type HostMessage =
   | { readonly type: 'nextChanged' }
   /** The tab of a retained page was hidden or shown. */
   | { readonly type: 'visibility'; readonly isVisible: boolean }
+  /** Whether *Enlarge* has hidden parts of the window. */
+  | { readonly type: 'editorSize'; readonly isEnlarged: boolean }
   /** Undo or redo in the text field that is being edited. */
   | { readonly type: 'fieldCommand'; readonly command: FieldCommand }
   /** Open the note editor. */
@@ -762,6 +764,9 @@ export type ViewMessage =
   /** Open the scenario that follows this one. */
   | { readonly type: 'openNext' }
   | { readonly type: 'openFolder' }
+  /** Hide the parts of the window around the editor. A low editor also needs the space of the panel. */
+  | { readonly type: 'enlargeEditor'; readonly isLow: boolean }
+  | { readonly type: 'restoreLayout' }
   | { readonly type: 'seeds'; readonly wish: SeedsRequest }
   | { readonly type: 'table'; readonly wish: TableRequest }
   | { readonly type: 'protocolAction'; readonly action: ProtocolAction }

@@ -6,7 +6,7 @@ import { handoutOf } from '../../src/player/html/handout';
 import { markupHtml } from '../../src/player/html/html';
 import { stepOfClosingState } from '../../src/player/run/closing-state';
 import { embedRun } from '../../src/player/run/embed-run';
-import { fitRun } from '../../src/player/run/fit-run';
+import { fitEnding, fitRun } from '../../src/player/run/fit-run';
 import { openRun } from '../../src/player/run/open-run';
 import { stepsOf } from '../../src/why/steps';
 import { memoryEnvironment } from './environment';
@@ -36,6 +36,18 @@ test('a story whose ending barely fits still has enlarged steps', { tags: 'slow'
   const { scale, heightPx } = fitRun(deck.pages[0]!.run!, { widthPx: 960, heightPx: 498 }, 1.6);
   expect(scale).toBeGreaterThan(1.3);
   expect(heightPx).toBeLessThan(498);
+});
+
+test('an ending that is zoomed out fills the width, and its steps stay enlarged', { tags: 'slow' }, async () => {
+  const files = ['media/scenarios/ch8/lease-expires-fenced.scenario.yaml'];
+  const { deck } = await buildDeck({ files }, memoryEnvironment());
+  const stage = { widthPx: 900, heightPx: 550 };
+  const steps = fitRun(deck.pages[0]!.run!, stage, 1.5);
+  const { scale, widthPx, heightPx, labelCount } = fitEnding(steps, stage);
+  expect(steps.scale).toBe(1.5);
+  expect(widthPx * scale).toBeGreaterThan(0.94 * stage.widthPx);
+  expect(heightPx * scale).toBeLessThan(stage.heightPx);
+  expect(labelCount).toBeGreaterThanOrEqual(steps.labelCount);
 });
 
 test('a handout has the introduction, the failure, its remedy and the ending', async () => {

@@ -1,9 +1,10 @@
 /** The first paragraph of the step's chapter note, with a link to its whole section. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { unsafeHTML } from 'lit/directives/unsafe-html.js';
+import { guard } from 'lit/directives/guard.js';
 import type { OpenRun } from '../../src/player/run/open-run';
 import { sectionInDeck } from '../../src/player/run/step-section';
+import { excerptTemplate } from '../ui/column-layout/excerpt';
 import type { Player } from './player';
 
 export function chapterNoteTemplate(player: Player, open: OpenRun): TemplateResult | typeof nothing {
@@ -15,9 +16,16 @@ export function chapterNoteTemplate(player: Player, open: OpenRun): TemplateResu
   const { title, lead } = deck.sections[see]!;
   return html`<div class="p-chapter-note" role="group" aria-label="Chapter note">
     <h2>${title}</h2>
-    ${unsafeHTML(lead)}
+    ${guard([lead], () => leadTemplate(lead))}
     ${linkTemplate(player, see)}
   </div>`;
+}
+
+/** `lead` is the deck's HTML of at most one paragraph. */
+function leadTemplate(lead: string): TemplateResult {
+  const { content } = Object.assign(document.createElement('template'), { innerHTML: lead });
+  const nodes = [...(content.firstElementChild?.childNodes ?? [])];
+  return excerptTemplate(nodes.map((node) => (node instanceof Text ? node.data : node)));
 }
 
 /** The ending of a lesson has only the link. */

@@ -8,7 +8,7 @@ import type { OpenRun } from '../../src/player/run/open-run';
 import { END_KEY } from '../../src/trace/stops';
 import { columnParts } from '../ui/column';
 import type { ColumnParts } from '../ui/column';
-import { layOutColumn } from '../ui/column-layout';
+import { layOutColumn } from '../ui/column-layout/place';
 import { stepThroughButton } from './added-pages';
 import { chapterNoteTemplate } from './chapter-note';
 import { controlsTemplate, endingParts, foldsTemplate, remedyOffers } from './ending';
@@ -40,12 +40,19 @@ export function layOutSide(root: HTMLElement, player: Player): void {
   const { page, open, stop, whatIf } = player;
   if (column === null || page === undefined || open === undefined || stop === undefined) return;
   const isEnding = screenOf(stop) === 'ending';
-  const stepStops = (): PlayerStop[] => player.measuredStops.filter((each) => screenOf(each) === 'step');
+  const textsOf = (isWanted: (each: PlayerStop) => boolean): TemplateResult[] =>
+    player.measuredStops
+      .filter((each) => screenOf(each) === 'step' && isWanted(each))
+      .map((each) => textBlock(player, page, open, each));
+  // Outside the lessons, the first step has `about`.
+  const isIntroduction = ({ step, texts }: PlayerStop): boolean =>
+    page.lesson === undefined ? step === 0 : texts.some(({ kind }) => kind === 'introduction');
   layOutColumn(column, {
     // A control changes the run and its number of steps, but must stay under the pointer.
     key: `${page.id} ${isEnding ? '' : `${stop.step} ${stop.key} ${whatIf?.changes.length}`}`,
     inputs: [player.isControlled ? page.run : open],
-    texts: () => stepStops().map((each) => textBlock(player, page, open, each)),
+    texts: () => ({ introductions: textsOf(isIntroduction), steps: textsOf((each) => !isIntroduction(each)) }),
+    isIntroduction: isIntroduction(stop),
     isWhatIf: whatIf !== undefined,
   });
 }

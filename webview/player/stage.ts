@@ -10,7 +10,7 @@ import { FONT_PX as TIMELINE_FONT_PX } from '../../src/diagram/timeline/frame';
 import { FONT_PX } from '../../src/formats/svg/page';
 import { HEADS_PX } from '../../src/formats/svg/lane-headers';
 import type { TimelineSteps } from '../../src/player/deck';
-import { fitAtScale, zoomedToFit } from '../../src/player/run/fit-run';
+import { fitAtScale, fitEnding, zoomedToFit } from '../../src/player/run/fit-run';
 import type { ScaledRun, Size } from '../../src/player/run/fit-run';
 import type { OpenRun } from '../../src/player/run/open-run';
 import type { StopDescription } from '../../src/trace/stops';
@@ -29,6 +29,9 @@ const MARGIN_PX = 40;
 
 /** The latest whole story of each stage. */
 const wholeStories = new WeakMap<HTMLElement, ScaledRun>();
+
+/** The ending of each run, for the latest size of its stage. */
+const endings = new WeakMap<ScaledRun, Size & { readonly whole: ScaledRun }>();
 
 interface StageMotion {
   readonly motion: Motion;
@@ -90,7 +93,7 @@ function drawPosition(
     const asked = open.stepOf(question.lastShown);
     drawStep(stage, open, asked, { ...marked, step: asked }, question.lastShown);
   } else if (controls?.isDragging && open.steps.length <= MAX_ROWS) drawDragged(stage, open, screen);
-  else if (isAtEnding && open.steps.length <= MAX_ROWS) drawWhole(stage, zoomedToFit(open, sizeOf(stage)), marked);
+  else if (isAtEnding && open.steps.length <= MAX_ROWS) drawWhole(stage, endingOf(open, sizeOf(stage)), marked);
   else if (isAtEnding || whatIf !== undefined) drawStep(stage, open, Infinity, marked);
   else drawStep(stage, open, step, marked, open.steps[step]!.last);
 }
@@ -104,6 +107,14 @@ function drawDragged(stage: HTMLElement, open: ScaledRun, screen: Screen): void 
     ...(open.trace.header.nodes.length <= MAX_FIXED_LANES && { laneOwners: [] }),
   });
   drawWhole(stage, zoomedToFit({ ...dragged, scale: before.scale }, sizeOf(stage)));
+}
+
+function endingOf(open: ScaledRun, size: Size): ScaledRun {
+  const cached = endings.get(open);
+  if (cached?.widthPx === size.widthPx && cached.heightPx === size.heightPx) return cached.whole;
+  const whole = fitEnding(open, size);
+  endings.set(open, { ...size, whole });
+  return whole;
 }
 
 function sizeOf(stage: HTMLElement): Size {

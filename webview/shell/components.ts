@@ -27,6 +27,8 @@ import type { Legend } from './legend';
 import type { Services } from './services';
 import { createSideArea } from './side/side';
 import type { SideArea } from './side/side';
+import { createSizeButton } from './size-button';
+import type { SizeButton } from './size-button';
 import { createSplit } from './split';
 import { createStage } from './stage';
 import { createTitleRow } from './title-row';
@@ -43,6 +45,7 @@ export interface Components {
   readonly runs: RunsController;
   readonly statusLine: StatusLine;
   readonly legend: Legend;
+  readonly sizeButton: SizeButton;
   readonly exporter: ImageExporter;
   /** Renders everything except the side area. */
   renderMain(): void;
@@ -85,7 +88,8 @@ export function createComponents(
   const banners = createBanners(store, transport, causal);
   const side = createSideArea(services, requestSideRender);
   const stage = createStage({ store, transport, diagram, pair, find, causal, offers: changes.offers, requestRender });
-  const toolbar = createToolbar(services, stage.tools);
+  const sizeButton = createSizeButton(transport);
+  const toolbar = createToolbar(services, [stage.tools, sizeButton.element]);
   const findBar = createFindBar(store, find);
   const changeLine = createChangeLine(store, transport, requestRender);
   const runs = createRuns(store, transport, requestRender);
@@ -138,5 +142,18 @@ export function createComponents(
   const renderMain = (): void => {
     for (const part of parts) part.render();
   };
-  return { diagram, pair, page: stage.page, side, findBar, changeLine, runs, statusLine, legend, exporter, renderMain };
+  return {
+    diagram,
+    pair,
+    page: stage.page,
+    side,
+    findBar,
+    changeLine,
+    runs,
+    statusLine,
+    legend,
+    sizeButton,
+    exporter,
+    renderMain,
+  };
 }

@@ -40,6 +40,7 @@ export function createSplit(
     if (element.clientWidth > 0) tabs.setNarrow(element.clientWidth < minWidthPx);
     render();
   }).observe(element);
+  new ResizeObserver(() => sash.setAttribute('aria-valuenow', String(Math.round(shownShare() * 100)))).observe(side);
 
   sash.addEventListener('pointerdown', (event) => {
     if (event.button !== 0) return;
@@ -64,18 +65,27 @@ export function createSplit(
     if (delta === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    resize(store.view[shareField()] + delta);
+    resize(shownShare() + delta);
   });
   sash.addEventListener('dblclick', () => resize(DEFAULT_VIEW[shareField()]));
 
   return { element, render };
 
-  /** A column keeps one height for all its stops, which must fit the question and the controls. */
   function shareField(): 'sideShare' | 'lowerShare' | 'columnShare' {
     if (!tabs.isNarrow) return 'sideShare';
     const { run, view } = store;
     const needsSpace = view.draft !== undefined || tabs.selected !== 'chapter';
     return hasColumn(run) && !needsSpace ? 'columnShare' : 'lowerShare';
+  }
+
+  /** Until the user moves the sash, a column below the diagram has the height that its texts need. */
+  function fitsTexts(): boolean {
+    return shareField() === 'columnShare' && store.view.columnShare === DEFAULT_VIEW.columnShare;
+  }
+
+  function shownShare(): number {
+    const isMeasured = fitsTexts() && element.offsetHeight > 0;
+    return isMeasured ? side.offsetHeight / element.offsetHeight : store.view[shareField()];
   }
 
   function resize(share: number): void {
@@ -86,7 +96,7 @@ export function createSplit(
     const { sideOpen, tabOpen, [shareField()]: sideShare } = store.view;
     const narrow = tabs.isNarrow;
     const isTabClosed = narrow && !tabOpen && !hasColumn(store.run);
-    const key = `${sideOpen} ${sideShare} ${narrow} ${isTabClosed}`;
+    const key = `${sideOpen} ${sideShare} ${narrow} ${isTabClosed} ${fitsTexts()}`;
     // This runs at every step, and redundant writes would trigger a style recalculation.
     if (key === renderedKey) return;
     renderedKey = key;
@@ -94,6 +104,7 @@ export function createSplit(
     setHidden(side, !sideOpen);
     element.classList.toggle('narrow', narrow);
     element.classList.toggle('tab-closed', isTabClosed);
+    element.classList.toggle('fits-texts', fitsTexts());
     sash.setAttribute('aria-orientation', narrow ? 'horizontal' : 'vertical');
     sash.setAttribute('aria-valuenow', String(Math.round(sideShare * 100)));
     element.style.setProperty('--side-share', String(sideShare));

@@ -15,8 +15,11 @@ import { isTimed } from '../store/run/event-labels';
 import { positionText, timeText } from '../store/steps/step-caption';
 import { showsTree } from '../store/view/time-axis';
 
-/** `tools` are the controls of the current view. */
-export function createToolbar(services: Services, tools: HTMLElement): Part & { readonly element: HTMLElement } {
+/** `tools` precede the menu. */
+export function createToolbar(
+  services: Services,
+  tools: readonly HTMLElement[],
+): Part & { readonly element: HTMLElement } {
   const { store, player } = services;
   const element = document.createElement('header');
   element.className = 'toolbar';

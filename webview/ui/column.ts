@@ -1,4 +1,4 @@
-/** The parts of the side column, in the editor and the player. column-layout.ts gives each part its place. */
+/** The parts of the side column, in the editor and the player. column-layout/ gives each part its place. */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
 

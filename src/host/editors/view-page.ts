@@ -7,6 +7,7 @@ import type { WebviewPanel } from 'vscode';
 import { HOST_COMMANDS } from '../../rpc/host-commands';
 import { RequestError, openChannel } from '../view/channel';
 import type { PictureExport } from '../export/export-picture';
+import { enlargeEditor, restoreLayout, sendEditorSize } from '../view/editor-size';
 import type { LiveRun } from '../view/feed';
 import { runDefault, setEditingField } from '../view/field-undo';
 import type { Host } from '../host';
@@ -69,6 +70,7 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
         seeds?.sendState(view);
         tables?.sendState(view);
         protocols?.sendState(view);
+        sendEditorSize(view);
       },
       previewEnded: () => pump.ready(),
       started: () => pump.started(),
@@ -103,6 +105,8 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
       excludePassageFile: ({ index }) => passages.exclude(index),
       openPassage: ({ index }) => passages.open(index),
       openFolder: async () => void (await commands.executeCommand('vscode.openFolder')),
+      enlargeEditor: ({ isLow }) => enlargeEditor(host.views, view, isLow),
+      restoreLayout: () => restoreLayout(host.views, view),
       openSource: () => openSource(uri),
       async goToSource({ location }) {
         const { goToSource, showSource } = await import('../recording/go-to-source');

@@ -29,6 +29,8 @@ const MIN_SCALE = 1;
 const SCALE_STEP = 1.2;
 /** The factor between two heights that are tried for a story that does not fit. */
 const TIGHTENING = 1.04;
+/** An ending that fills this share of the width keeps its layout. */
+const MIN_FILLED_SHARE = 0.95;
 /** The size of a story reserves two lines for the result, which usually has one. */
 const SENTENCE_LINE_PX = 20;
 /** Six such lanes fit a phone. */
@@ -42,7 +44,7 @@ const FITTED_ROW_PX = 25;
 const FITTED_MARGIN_PX = HEADS_PX + 30;
 
 /**
- * Lays out a run once, for all of its steps and its ending. As in the editor, a story is enlarged less if only the wider
+ * Lays out a run once, for all of its steps. As in the editor, a story is enlarged less if only the wider
  * lanes of a smaller scale make its ending fit.
  */
 export function fitRun(run: Run, size: Size, scale: number): ScaledRun {
@@ -79,6 +81,24 @@ export function zoomedToFit(open: ScaledRun, size: Size): ScaledRun {
   if (fitsIn(open, size)) return open;
   const fitting = Math.min(size.widthPx / open.widthPx, size.heightPx / (open.heightPx + HEADS_PX));
   return { ...open, scale: Math.max(MIN_SCALE, fitting) };
+}
+
+/**
+ * Returns the whole story for an ending. A story that is zoomed out for its height is laid out again, so that its lanes
+ * fill the width as at the other stops.
+ */
+export function fitEnding(open: ScaledRun, size: Size): ScaledRun {
+  const zoomed = zoomedToFit(open, size);
+  if (zoomed.scale >= MIN_FILLED_SHARE * open.layoutScale) return zoomed;
+  // Wider lanes wrap fewer labels, so a larger scale can fit.
+  const scales = [Math.sqrt(zoomed.scale * open.layoutScale), zoomed.scale];
+  for (const scale of scales) {
+    const wider = zoomedToFit(fitAtScale(open.run, size, scale), size);
+    const isFilled = wider.scale >= MIN_FILLED_SHARE * wider.layoutScale;
+    const losesFit = fitsIn(zoomed, size) && !fitsIn(wider, size);
+    if (isFilled && !losesFit && wider.labelCount >= zoomed.labelCount) return wider;
+  }
+  return zoomed;
 }
 
 /** Spaces the rows of a short story for the height of `size`. Labels are omitted only to fit it at the min scale. */

@@ -157,20 +157,20 @@ test('the ending offers one comparison, and its folds have the content of the ta
   await view.screenshot('lesson-why');
   expect(await position()).toBe('Step 8 of 8');
   expect(await page.getByRole('button', { name: /^Compare/ }).allInnerTexts()).toEqual(['Compare side by side']);
-  for (const [fold, content] of [
-    ['Details', '.pane'],
-    ['Notes', 'fl-notes-panel'],
-  ] as const) {
-    await button(fold).press('Enter');
-    await page.locator(content).waitFor();
-    await view.screenshot(`lesson-${fold}`);
-    expect(await page.locator('.fold-title[aria-expanded=true]:focus').allInnerTexts()).toEqual([fold]);
-    expect(await view.axe()).toEqual([]);
-  }
+  expect(await button('Notes').count()).toBe(0);
+  await view.command('showNotes');
+  await page.locator('fl-notes-panel').waitFor();
+  await expect.poll(() => button('Notes').getAttribute('aria-expanded')).toBe('true');
+  expect(await view.axe()).toEqual([]);
+  await button('Details').press('Enter');
+  await page.locator('.pane').waitFor();
+  await view.screenshot('lesson-Details');
+  expect(await page.locator('.fold-title[aria-expanded=true]:focus').allInnerTexts()).toEqual(['Details']);
+  expect(await view.axe()).toEqual([]);
   await view.press('Home');
   await button('Next').click();
   await expect.poll(position).toBe('Step 4 of 8');
-  expect(await page.locator('fl-notes-panel').isVisible()).toBe(true);
+  expect(await page.locator('.pane').isVisible()).toBe(true);
 });
 
 test('a passage does not push the controls of an ending out of view', { tags: 'slow' }, async () => {
@@ -281,9 +281,11 @@ test(
     await expect.poll(() => page.locator('.value-control[aria-busy=false]').count()).toBe(2);
     const parts = [page.getByRole('switch'), page.locator('.chapter-note'), page.locator('.figures'), button('Back')];
     const tops = () => Promise.all(parts.map(async (part) => (await part.boundingBox())!.y));
+    await button('Next').click();
+    await page.locator('.introduction').waitFor({ state: 'detached' });
     await page.evaluate(() => window.whenIdle());
     const first = await tops();
-    for (let step = 2; step <= 8; step++) {
+    for (let step = 3; step <= 8; step++) {
       await button('Next').click();
       await expect.poll(position).toBe(`Step ${step} of 8`);
       await expect.poll(tops).toEqual(first);

@@ -15,11 +15,12 @@ import { guard } from 'lit/directives/guard.js';
 import type { Answered, NotePage, PinnedNote, Question, SectionScenario } from '../../../src/rpc/messages';
 import { leadOf } from '../../../src/rpc/note-section';
 import type { Term } from '../../../src/trace/labels/terms';
+import { excerptTemplate } from '../../ui/column-layout/excerpt';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
 import { stepLabel } from '../../ui/step-label';
-import { renderBlocks, renderLink } from './note-blocks';
+import { renderBlocks, renderInline, renderLink } from './note-blocks';
 import type { BlockOptions } from './note-blocks';
 import { linkedScenarios } from './note-links';
 import { sectionsAt, sectionsOf } from './note-sections';
@@ -100,8 +101,12 @@ class ChapterPage extends LitElement {
   #brief({ blocks }: NoteSection, options: BlockOptions): TemplateResult {
     const { page, anchor, terms } = this;
     const heading = blocks.filter(({ kind }) => kind === 'heading');
-    const text = guard([page, anchor, terms], () => renderBlocks([...heading, ...leadOf(blocks)], options));
-    return html`<article class="written" aria-label=${`Chapter note: ${page.title}`}>${text}</article>${this.#tip.box()}`;
+    const lead = leadOf(blocks).find((block) => block.kind === 'paragraph');
+    const text = guard([page, anchor, terms], () => [
+      renderBlocks(heading, options),
+      lead && excerptTemplate(renderInline(lead.inline, options)),
+    ]);
+    return html`<article class="written" part="excerpt" aria-label=${`Chapter note: ${page.title}`}>${text}</article>${this.#tip.box()}`;
   }
 
   #scenarioList(): TemplateResult | typeof nothing {
@@ -228,6 +233,13 @@ class ChapterPage extends LitElement {
       }
       article {
         max-width: 76ch;
+      }
+      [part='excerpt'] h3 {
+        margin-inline-end: var(--excerpt-link-width, 0);
+        margin-bottom: 0;
+      }
+      .written[part='excerpt'] p {
+        margin-top: var(--excerpt-gap, 6px);
       }
       .after {
         margin: 0 0 6px -6px;

@@ -1,6 +1,7 @@
 /** The side area of a scenario of a bundled model: one scrolling column above its folds, on each visit and during a what-if. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import { NO_CHOICE } from '../../../src/trace/stops';
 import { createRemedyFinder, remedyButtons } from '../../features/causality/remedy-offer';
 import { unmetSentence } from '../../features/checks/verdicts';
 import type { Controls } from '../../features/controls/controls';
@@ -16,11 +17,15 @@ import type { Run } from '../../store/store';
 import type { SideTab } from '../../store/view/view-state';
 import { columnParts } from '../../ui/column';
 import type { ColumnParts } from '../../ui/column';
-import { layOutColumn } from '../../ui/column-layout';
+import { layOutColumn } from '../../ui/column-layout/place';
+import type { ColumnTexts } from '../../ui/column-layout/place';
 import { practiceTemplate } from '../../ui/lesson-ending';
 import { withInlineMarkup } from '../../ui/inline-markup';
 import type { Services } from '../services';
+import { CONTROLS_SPACE, createColumnHeight } from './column-height';
+import type { RequiredContent } from './column-height';
 import type { FirstTab } from './first-tab';
+import { insertLink } from './insert-link';
 import { hasOpenFold, lessonFolds } from './lesson-folds';
 
 type Template = TemplateResult | typeof nothing;
@@ -49,6 +54,8 @@ type Screen = 'step' | 'question' | 'ending' | 'page' | 'form';
 /** The max number of written stops, and of captions, whose height is measured. */
 const MAX_MEASURED_TEXTS = 30;
 
+const isIntroduction = ({ texts }: EditorStop): boolean => texts.some(({ kind }) => kind === 'introduction');
+
 export function createLessonColumn(
   services: Services,
   { side, visit, firstTab, controls, next, figures, panels, noteEditor, variantList }: SharedParts,
@@ -58,26 +65,26 @@ export function createLessonColumn(
   const findOffer = createRemedyFinder(why, transport, onChange);
   /** The step of the latest note form. Otherwise a question hides the notes, because they can state its answer. */
   let annotatedStep: number | undefined;
+  const fitHeight = createColumnHeight(side);
 
   return {
     template,
     layOut(run) {
       const screen = screenOf(run);
       if (screen === 'form') annotatedStep = store.step;
-      const position = screen === 'ending' ? run.info.scenarioId : `${store.step} ${currentStop(store, run).key}`;
-      layOutColumn(side.querySelector<HTMLElement>('.lesson')!, {
+      const stop = currentStop(store, run);
+      const position = screen === 'ending' ? run.info.scenarioId : `${store.step} ${stop.key}`;
+      const column = side.querySelector<HTMLElement>('.lesson')!;
+      const inputs = [run, run.notes, run.complete, run.question, run.details.get(0) === undefined];
+      const isWhatIf = run.info.isWhatIf === true;
+      if (sideTabs.isNarrow && screen !== 'form')
+        fitHeight(column, { inputs, keepsHeight: isWhatIf, content: () => requiredContent(run) });
+      layOutColumn(column, {
         key: `${screen} ${position} ${firstTab.linkedSection(run)}`,
-        inputs: [
-          run,
-          run.notes,
-          run.complete,
-          run.details.get(0) === undefined,
-          hasOpenFold(store, sideTabs),
-          sideTabs.isNarrow,
-          firstTab.hasPassage,
-        ],
+        inputs: [...inputs, hasOpenFold(store, sideTabs), sideTabs.isNarrow, firstTab.hasPassage],
         texts: () => measuredTexts(run),
-        isWhatIf: run.info.isWhatIf === true,
+        isIntroduction: isIntroduction(stop),
+        isWhatIf,
         hasPassage: firstTab.hasPassage,
       });
     },
@@ -117,7 +124,9 @@ export function createLessonColumn(
       case 'question':
         return { text, rest: annotatedStep === store.step ? ownNotes : nothing };
       case 'step': {
-        const links = isLesson(run) ? nothing : html`${references}<div class="offers">${next.puzzleLink()}</div>`;
+        const links = isLesson(run)
+          ? nothing
+          : html`${insertLink(transport, run)}${references}<div class="offers">${next.puzzleLink()}</div>`;
         // The passage is first, because its height is the same at each step. Below the diagram, only one of the two fits.
         const [above, below] = sideTabs.isNarrow ? [nothing, passages] : [passages, nothing];
         const unmet = isLesson(run) ? nothing : unmetSentence(run);
@@ -128,7 +137,7 @@ export function createLessonColumn(
           text,
           note: [practiceTemplate(run.info.lesson!.ending), chapterNote],
           experiments: experiments(run),
-          rest: [ownNotes, insertLink(), passages, notedVariants(run)],
+          rest: [ownNotes, insertLink(transport, run), passages, notedVariants(run)],
         };
     }
   }
@@ -150,28 +159,62 @@ export function createLessonColumn(
   }
 
   /** A card renders asynchronously, so a block of similar size represents it. */
-  function measuredTexts(run: Run): unknown[] {
+  function measuredTexts(run: Run): ColumnTexts {
     const rows = store.visible.steps?.all ?? [];
     const captions = rows.slice(0, MAX_MEASURED_TEXTS).map(({ events }) => captionOf(run, events));
     const written = writtenStops(store, run)
       .filter(({ texts }) => texts.every(({ kind }) => kind !== 'question' && kind !== 'ending'))
-      .slice(0, MAX_MEASURED_TEXTS)
-      .map(({ step, texts }) => [
-        textOf(run, texts, () => captions[step] ?? ''),
-        texts.map((each) => (each.kind === 'card' ? html`<p class="card-space">${each.note.text}</p>` : nothing)),
-      ]);
-    return [...written, ...captions.map((caption) => textOf(run, [{ kind: 'caption' }], () => caption))];
+      .slice(0, MAX_MEASURED_TEXTS);
+    const stopText = ({ step, texts }: EditorStop): unknown => [
+      textOf(run, texts, () => captions[step] ?? ''),
+      texts.map((each) => (each.kind === 'card' ? html`<p class="card-space">${each.note.text}</p>` : nothing)),
+    ];
+    return {
+      introductions: written.filter(isIntroduction).map(stopText),
+      steps: [
+        ...written.filter((stop) => !isIntroduction(stop)).map(stopText),
+        ...captions.map((caption) => textOf(run, [{ kind: 'caption' }], () => caption)),
+      ],
+    };
+  }
+
+  function requiredContent(run: Run): RequiredContent {
+    const { introductions, steps } = measuredTexts(run);
+    const unmet = isLesson(run) ? nothing : unmetSentence(run);
+    return {
+      introductions: introductions.map((text) => [text, unmet]),
+      steps: steps.map((text) => [text, unmet]),
+      hasChapterNote: store.view.settings?.showNotes !== false,
+      otherStops: writtenStops(store, run).flatMap((stop) => [
+        ...requiredOfQuestion(run, stop),
+        ...requiredOfEnding(run, stop),
+      ]),
+      hasControlRow: !isLesson(run) && run.info.hasControls === true,
+    };
+  }
+
+  /** Returns the open question, and the choices with each feedback. */
+  function requiredOfQuestion(run: Run, { texts, asked }: EditorStop): unknown[] {
+    if (asked === undefined) return [];
+    const withChoice = (choice: number): Template[] => {
+      const chosen = texts.map((text) => (text.kind === 'question' ? { ...text, choice } : text));
+      return textOf(run, chosen, () => '');
+    };
+    return [NO_CHOICE, ...asked.question.choices.keys()].map(withChoice);
+  }
+
+  /** Returns the rule, with the task and its controls, or else with the advice. */
+  function requiredOfEnding(run: Run, { texts }: EditorStop): unknown[] {
+    if (!texts.some(({ kind }) => kind === 'ending')) return [];
+    const { hasControls, lesson } = run.info;
+    const rest = hasControls === true ? CONTROLS_SPACE : practiceTemplate(lesson!.ending);
+    return [html`${textOf(run, texts, () => '')}<div class="experiments">${task(run)}</div>${rest}`];
   }
 
   /** Leads to the readers' notes on the other runs of this lesson. The open *Notes* has the same list. */
   function notedVariants(run: Run): Template {
     const hasNotes = (run.variants?.notes ?? 0) > 0 && run.info.isWhatIf !== true;
     return hasNotes && sideTabs.shown !== 'notes' ? variantList(run) : nothing;
-  }
-
-  function insertLink(): TemplateResult {
-    const insert = (): void => transport.send({ type: 'hostCommand', command: 'insertRun' });
-    return html`<div class="offers"><button class="link insert-run" title="Insert this diagram, the rule and your notes on this run" @click=${insert}>Insert into study notes</button></div>`;
   }
 
   function experiments(run: Run): TemplateResult {

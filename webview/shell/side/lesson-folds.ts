@@ -1,5 +1,5 @@
 /** The folds below the column. They have the panels of the tabs, and at most one is open. */
-import { html } from 'lit';
+import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { isLesson } from '../../store/steps/lesson';
 import { isLastStep } from '../../store/steps/step-position';
@@ -31,10 +31,16 @@ export function lessonFolds(
     run.visit === undefined
       ? heading('why', 'Why it happened')
       : html`<button class="link whole-run" @click=${run.visit.end}>Show the whole run</button>`;
+  const notes = hasListedNotes(run) || sideTabs.shown === 'notes' ? heading('notes', notesLabel(run)) : nothing;
   return html`<div class="folds" ?hidden=${store.view.draft !== undefined}>
-      ${first}${heading('details', isLesson(run) ? 'Details' : detailsLabel(run))}${heading('notes', notesLabel(run))}
+      ${first}${heading('details', isLesson(run) ? 'Details' : detailsLabel(run))}${notes}
     </div>
     <div class="open-fold" ?hidden=${!hasOpenFold(store, sideTabs)}>${panels.why}${panels.details}${references}${panels.notes}</div>`;
+}
+
+/** The notes of a bundled scenario are the texts of its steps, so they alone need no list. */
+function hasListedNotes({ notes, variants, info }: Run): boolean {
+  return variants !== undefined || notes.some(({ isInNotesFile }) => isInNotesFile === true || !info.bundled);
 }
 
 export function hasOpenFold({ view }: Services['store'], { shown = 'chapter' }: Services['sideTabs']): boolean {

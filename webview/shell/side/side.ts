@@ -35,6 +35,7 @@ import { createFirstTab } from './first-tab';
 import type { FirstTab } from './first-tab';
 import { followSpan } from './follow-span';
 import { footer } from './footer';
+import { insertLink } from './insert-link';
 import { createLessonColumn } from './lesson-column';
 import { createTabPanel, tabBar } from './tab-bar';
 import { createControls } from '../../features/controls/controls';
@@ -200,13 +201,16 @@ export function createSideArea(services: Services, requestRender: () => void): S
 
   function notesTab(run: Run): TemplateResult {
     const isDocked = hasColumn(run) && store.view.draft !== undefined;
+    // A column has this link itself.
+    const isScenarioWithTabs = run.info.kind === 'scenario' && run.info.comparison === undefined && !hasColumn(run);
+    const link = isScenarioWithTabs && store.view.draft === undefined ? insertLink(transport, run) : nothing;
     return html`${isDocked ? nothing : editor.template()}<fl-notes-panel
       ?hidden=${store.view.draft !== undefined}
       .notes=${run.notes}
       .events=${eventsOfStep(store)}
       .about=${firstTab.related}
       .fixed=${run.info.readOnly || run.info.bundled}
-    >${variantList(run)}</fl-notes-panel>`;
+    >${variantList(run)}</fl-notes-panel>${link}`;
   }
 
   /** Reveals the notes of the step: the author's are its text, and the reader's are in the first tab and in *Notes*. */

@@ -1,17 +1,24 @@
 /**
  * Places the chapter note and the figure of a column, once for each run and size. The note starts below the highest
- * text of the run. The figure is at the foot, or lower if it would hide the first lines of the note. It follows an
- * ending that needs its place.
+ * text after the introduction, and has the sentences that fit. The figure is at the foot, or lower if it would hide
+ * the first lines of the note. It follows an introduction or an ending that needs its place.
  */
-import { html, render } from 'lit';
+import { createExcerptFit } from './excerpt';
+import { highestPx } from './probe';
+
+/** The texts of the stops that have a chapter note. */
+export interface ColumnTexts {
+  readonly introductions: readonly unknown[];
+  readonly steps: readonly unknown[];
+}
 
 export interface ColumnContent {
   /** Identifies the stop. A new one scrolls to the top. An ending has the same key in each what-if. */
   readonly key: string;
   /** The values on which `texts` depends. */
   readonly inputs: readonly unknown[];
-  /** Renders the texts of the steps that have a chapter note. */
-  texts(): readonly unknown[];
+  texts(): ColumnTexts;
+  readonly isIntroduction: boolean;
   /** True while the controls have changed the run, so that they must not move. */
   readonly isWhatIf: boolean;
   /** Whether the steps quote the reader's study notes, also if this stop does not. */
@@ -36,7 +43,7 @@ const MIN_FIGURE_PX = 64;
 const FIGURE_PADDING_PX = 8;
 /** One very long text moves the note at its own stop, instead of hiding it at all others. */
 const MAX_TEXT_SHARE = 0.6;
-/** If a text needs a larger share of the window, the introduction is smaller, which leaves room for the figure. */
+/** If the introduction needs a larger share of the window, its font is smaller, which leaves room for the figure. */
 const LONG_TEXT_SHARE = 0.32;
 
 const layouts = new WeakMap<HTMLElement, (content: ColumnContent) => void>();
@@ -50,6 +57,7 @@ export function layOutColumn(column: HTMLElement, content: ColumnContent): void 
 function createLayout(column: HTMLElement): (content: ColumnContent) => void {
   const part = (selector: string): HTMLElement => column.querySelector(selector)!;
   const setLength = (name: string, px: number): void => column.style.setProperty(name, `${px}px`);
+  const fitExcerpt = createExcerptFit(part('.column-note'));
   let content: ColumnContent | undefined;
   let measured: { readonly size: string; readonly textPx: number } | undefined;
   let endingPlace: EndingPlace | undefined;
@@ -58,7 +66,8 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
   let isScrolled = false;
   // An observer forces no layout at a step, and includes the components that render later.
   const observer = new ResizeObserver(place);
-  for (const element of [column, ...column.children]) observer.observe(element);
+  for (const element of [column, ...column.children, part('.column-text'), part('.column-note')])
+    observer.observe(element);
   column.addEventListener('scroll', () => (isScrolled = column.scrollTop > 0));
 
   return (next) => {
@@ -69,6 +78,9 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     const hasNewInputs = next.inputs.some((input, k) => input !== previous?.inputs[k]);
     if (hasNewInputs) measured = undefined;
     if (hasNewInputs || isEnding !== wasEnding || next.isWhatIf !== previous?.isWhatIf) place();
+    // Another chapter note can have the same size. A new observation always calls `place`.
+    observer.unobserve(column);
+    observer.observe(column);
     const hasMoved = next.key !== previous?.key;
     if (hasMoved && (isScrolled || hadFeedback)) column.scrollTop = 0;
     const hasFeedback = column.querySelector('.feedback') !== null;
@@ -93,8 +105,8 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     const fallbackPx = isEnding ? Math.min(figurePx, heightPx) : 0;
     const endingKey = isEnding && figurePx > 0 ? `${content!.key} ${size}` : undefined;
     const heldTop = holdEndingPlace(endingKey);
-    const figureTop = heldTop ?? Math.round(heightPx - (hasRoom ? roomPx : fallbackPx));
     setLength('--text-height', Math.round(textPx));
+    const figureTop = heldTop ?? fitNoteAbove(Math.round(heightPx - (hasRoom ? roomPx : fallbackPx)));
     setLength('--figure-top', figureTop);
     setLength('--figure-bottom', heightPx - figureTop - figurePx);
     // A rounded height would move a held figure.
@@ -105,6 +117,14 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     if (heldTop !== undefined) return;
     setLength('--ending-height', isEnding && overlaps ? sheetPx + figurePx : 0);
     if (endingKey !== undefined) recordEndingPlace(endingKey, overlaps ? sheetPx : figureTop);
+  }
+
+  /** Shortens the chapter note, and returns the figure's top. Only an introduction moves the figure down. */
+  function fitNoteAbove(figureTop: number): number {
+    if (column.dataset['screen'] !== 'step') return figureTop;
+    const note = part('.column-note');
+    fitExcerpt(figureTop - note.offsetTop);
+    return content!.isIntroduction ? Math.max(figureTop, note.offsetTop + note.offsetHeight) : figureTop;
   }
 
   /** Returns the figure's top if a control has been used at this ending. */
@@ -136,21 +156,9 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
   }
 }
 
-/** Selects the size of the introduction, and returns the height of the highest text. */
-function fitTexts(column: HTMLElement, texts: readonly unknown[]): number {
+/** Selects the size of the introduction, and returns the height of the highest other text. */
+function fitTexts(column: HTMLElement, { introductions, steps }: ColumnTexts): number {
   column.classList.remove('long-text');
-  const fullPx = highestPx(column, texts);
-  if (fullPx <= LONG_TEXT_SHARE * window.innerHeight) return fullPx;
-  column.classList.add('long-text');
-  return highestPx(column, texts);
-}
-
-function highestPx(column: HTMLElement, texts: readonly unknown[]): number {
-  const probe = Object.assign(document.createElement('div'), { className: 'column-probe' });
-  column.append(probe);
-  render(html`${texts.map((text) => html`<div class="column-text">${text}</div>`)}`, probe);
-  // `offsetHeight` can round down.
-  const heightPx = probe.offsetHeight + 1;
-  probe.remove();
-  return heightPx;
+  column.classList.toggle('long-text', highestPx(column, introductions) > LONG_TEXT_SHARE * window.innerHeight);
+  return highestPx(column, steps);
 }

@@ -1,0 +1,92 @@
+// @module-tag slow
+/** The editor between the side bar and Chat: the diagram's space, the excerpt, and the button that enlarges it. */
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { ownScenarioText } from '../../notes/own-scenarios';
+import { hostedScenario, showBundled, showHosted } from '../bundled-run';
+import { sharedStage } from '../harness';
+import type { Stage, View } from '../harness';
+import { withExperiments } from '../hosted-experiments';
+
+let stage: Stage;
+let view: View;
+beforeAll(async () => {
+  stage = await sharedStage();
+});
+afterEach(() => view?.close());
+afterAll(() => stage?.close());
+
+async function open(width = 624, height = 548): Promise<void> {
+  view = await stage.open({ scene: 'none', first: true, query: '&story&track-work', width, height });
+}
+
+const button = (name: string) => view.page.getByRole('button', { name, exact: true });
+const boxOf = async (selector: string) => (await view.page.locator(selector).last().boundingBox())!;
+const sidePx = async () => (await boxOf('.side')).height;
+const sent = () => view.page.evaluate(() => window.fakeHost.received as unknown[]);
+
+async function isInColumn(selector: string): Promise<boolean> {
+  const [column, part] = [await boxOf('.lesson'), await boxOf(selector)];
+  return part.y >= column.y - 1 && part.y + part.height <= column.y + column.height + 1;
+}
+
+test('a lesson has one height, which fits its chapter note, its question and its controls', async () => {
+  await open();
+  await showHosted(view, await withExperiments('reply-lost'), false);
+  await expect.poll(sidePx).toBeLessThan(210);
+  await view.page.evaluate(() => window.whenIdle());
+  const heightPx = await sidePx();
+  const expectVisible = async (...selectors: string[]) => {
+    for (const selector of selectors) await expect.poll(() => isInColumn(selector), { message: selector }).toBe(true);
+    expect(await sidePx()).toBe(heightPx);
+  };
+  await expectVisible('.introduction', 'fl-chapter-page');
+  await view.press('End');
+  await expectVisible('.rule', '.value-control');
+  await button('Back').click();
+  await expectVisible('.prediction');
+  await view.page.locator('.choice').first().click();
+  await expectVisible('.feedback', '.prediction ol');
+});
+
+test('a user’s scenario takes more space only on request, and can be inserted into study notes', async () => {
+  await open();
+  await showHosted(view, await hostedScenario({ text: ownScenarioText('promotion') }), false);
+  await expect.poll(sidePx).toBeLessThan(160);
+  await expect.poll(() => isInColumn('fl-chapter-page')).toBe(true);
+  await button('Read the chapter note').click();
+  await expect.poll(sidePx).toBeGreaterThan(220);
+  await button('Show less').click();
+  await expect.poll(sidePx).toBeLessThan(160);
+  const fittedPx = await sidePx();
+  await view.page.getByRole('separator').press('ArrowUp');
+  await expect.poll(sidePx).toBeCloseTo(fittedPx + 15, -1);
+  await button('Insert into study notes').click();
+  await expect.poll(sent).toContainEqual({ type: 'hostCommand', command: 'insertRun' });
+});
+
+test('an excerpt ends with a sentence above the figure, and is whole if it has the space', async () => {
+  await open(924, 430);
+  await showBundled(view, 'reply-lost');
+  const excerpt = () => view.page.locator('fl-chapter-page p').innerText();
+  await expect.poll(excerpt).toMatch(/^[^.]+\.$/);
+  const gapPx = async () => {
+    const note = await boxOf('.chapter-note');
+    return (await boxOf('.column-figure')).y - note.y - note.height;
+  };
+  await expect.poll(gapPx).toBeGreaterThan(-1);
+  await view.page.setViewportSize({ width: 924, height: 650 });
+  await expect.poll(excerpt).toMatch(/\. .+\.$/);
+});
+
+test('only a cramped or an enlarged editor has the button', async () => {
+  await open(462, 595);
+  await showBundled(view, 'reply-lost');
+  await button('Enlarge the editor').click();
+  expect((await boxOf('.toolbar')).height).toBeLessThan(32);
+  await expect.poll(sent).toContainEqual({ type: 'enlargeEditor', isLow: false });
+  await view.page.setViewportSize({ width: 924, height: 548 });
+  await button('Enlarge the editor').waitFor({ state: 'hidden' });
+  await view.page.evaluate(() => window.fakeHost.send({ type: 'editorSize', isEnlarged: true }));
+  await button('Restore the layout').click();
+  await expect.poll(sent).toContainEqual({ type: 'restoreLayout' });
+});
