@@ -47,7 +47,7 @@ test.each([false, true])('shows exactly the parts that it has hidden (low editor
       otherGroup: false,
       panel: initial.panel && !isLow,
     });
-    await showParts(run, parts);
+    if (parts !== undefined) await showParts(run, parts);
     expect(layout).toEqual(initial);
   }
 });
@@ -57,7 +57,7 @@ test('keeps the parts that the user has shown again', async () => {
     const { layout, run } = workbench(initial);
     const parts = await hideParts(run, true);
     Object.assign(layout, initial);
-    await showParts(run, parts);
+    if (parts !== undefined) await showParts(run, parts);
     expect(layout).toEqual(initial);
   }
 });
@@ -65,6 +65,6 @@ test('keeps the parts that the user has shown again', async () => {
 test('an editor in a floating window leaves the main window unchanged', async () => {
   for (const initial of LAYOUTS) {
     const { layout, run } = workbench(initial, true);
-    expect([await hideParts(run, true), layout]).toEqual([[], initial]);
+    expect([await hideParts(run, true), layout]).toEqual([undefined, initial]);
   }
 });

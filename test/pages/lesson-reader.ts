@@ -64,6 +64,12 @@ export async function readToEnd({ selectors, choice, isBackwards = false, onScre
       Math.max(...all(selector).map((each) => each.getBoundingClientRect().bottom));
     return { gapPx: figure.top - bottomOf('.column-sheet > *'), hiddenPx: figure.bottom - bottomOf('.column') };
   };
+  const playerPicture = () => {
+    const picture = inDiagram('.p-heads + svg')[0];
+    if (!(picture instanceof SVGSVGElement)) return undefined;
+    const widthPx = picture.width.baseVal.value;
+    return { widthPx, scale: widthPx / picture.viewBox.baseVal.width };
+  };
   const brokenNames = () => {
     const names: string[] = [];
     const texts = document.createTreeWalker(document.querySelector(selectors.text)!, NodeFilter.SHOW_TEXT);
@@ -100,6 +106,7 @@ export async function readToEnd({ selectors, choice, isBackwards = false, onScre
         endingFigure: endingFigure(),
         brokenNames: brokenNames(),
         noteTop: visibleTopOf('[data-screen=step] [aria-label="Chapter note"]'),
+        playerPicture: playerPicture(),
         choiceTops: all('.choice').map(({ offsetTop }) => offsetTop),
         laneXs: inDiagram('div.head[data-node], .head-name').map((head) => placeOf(head.getBoundingClientRect()).x),
         rowYs: inDiagram('path.arrow, .arrow path')

@@ -150,7 +150,8 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
       experiment: async ({ run, experiment, isCompared }) => changes?.experiment(view, run, experiment, isCompared),
       async hostCommand({ command }) {
         if (!HOST_COMMANDS.includes(command)) return;
-        panel.reveal();
+        // Without a column, VS Code opens the view again in the active group.
+        panel.reveal(panel.viewColumn);
         await commands.executeCommand(`faultline.${command}`);
       },
       whatIf: async ({ what }) => changes?.onWhatIf(view, what),

@@ -2,31 +2,30 @@
 import { commands, window } from 'vscode';
 import type { View, Views } from './views';
 import { hideParts, showParts } from './workbench-parts';
-import type { RunCommand, WorkbenchPart } from './workbench-parts';
+import type { HiddenParts, RunCommand } from './workbench-parts';
 
-const run: RunCommand = (command) => commands.executeCommand(command);
+const run: RunCommand = (command, ...args) => commands.executeCommand(command, ...args);
 
-let hiddenParts: readonly WorkbenchPart[] = [];
+let hidden: HiddenParts | undefined;
 let isChanging = false;
 
 /** A new page assumes that the editor is not enlarged. */
 export function sendEditorSize(view: View): void {
-  if (hiddenParts.length > 0) view.send({ type: 'editorSize', isEnlarged: true });
+  if (hidden !== undefined) view.send({ type: 'editorSize', isEnlarged: true });
 }
 
 export function enlargeEditor(views: Views, view: View, isLow: boolean): Promise<void> {
   return changeLayout(views, view, async () => {
-    if (hiddenParts.length > 0) return;
-    hiddenParts = await hideParts(run, isLow);
-    if (hiddenParts.length === 0)
+    hidden ??= await hideParts(run, isLow);
+    if (hidden === undefined)
       void window.showInformationMessage('This window has no side bar to hide. Enlarge the window, or zoom out.');
   });
 }
 
 export function restoreLayout(views: Views, view: View): Promise<void> {
   return changeLayout(views, view, async () => {
-    await showParts(run, hiddenParts);
-    hiddenParts = [];
+    if (hidden !== undefined) await showParts(run, hidden);
+    hidden = undefined;
   });
 }
 
@@ -35,11 +34,11 @@ async function changeLayout(views: Views, { panel }: View, change: () => Promise
   if (isChanging) return;
   isChanging = true;
   try {
-    panel.reveal();
+    panel.reveal(panel.viewColumn);
     await change();
     await run('workbench.action.focusActiveEditorGroup');
   } finally {
     isChanging = false;
   }
-  for (const view of views.all) view.send({ type: 'editorSize', isEnlarged: hiddenParts.length > 0 });
+  for (const view of views.all) view.send({ type: 'editorSize', isEnlarged: hidden !== undefined });
 }

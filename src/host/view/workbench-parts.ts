@@ -3,9 +3,9 @@
  * visibility of a part, so a part counts as visible if hiding it changes the sizes of the editor groups.
  */
 
-export type RunCommand = (command: string) => PromiseLike<unknown>;
+export type RunCommand = (command: string, ...args: unknown[]) => PromiseLike<unknown>;
 
-export interface WorkbenchPart {
+interface WorkbenchPart {
   /** This command does nothing if the part is hidden. */
   readonly hide: string;
   readonly toggle: string;
@@ -15,6 +15,11 @@ export interface WorkbenchPart {
 interface EditorLayout {
   readonly orientation: number;
   readonly groups: readonly { readonly size: number }[];
+}
+
+export interface HiddenParts {
+  readonly parts: readonly WorkbenchPart[];
+  readonly formerLayout: EditorLayout;
 }
 
 const ORIENTATION = { row: 0, column: 1 };
@@ -28,20 +33,29 @@ const OTHER_GROUPS = {
   toggle: 'workbench.action.toggleMaximizeEditorGroup',
 };
 
-/** Returns the parts that were visible. The panel is hidden only for a low editor. */
-export async function hideParts(run: RunCommand, isLow: boolean): Promise<WorkbenchPart[]> {
+/** Returns the parts that were visible, if any. The panel is hidden only for a low editor. */
+export async function hideParts(run: RunCommand, isLow: boolean): Promise<HiddenParts | undefined> {
+  const formerLayout = await layoutOf(run);
   const sideBars = await inOrientation(run, ORIENTATION.row, () => hideSideBars(run));
-  if (sideBars === undefined) return [];
+  if (sideBars === undefined) return undefined;
   const panel = isLow ? await hidePanel(run) : [];
-  return [...sideBars, ...panel, ...(await hide(run, OTHER_GROUPS))];
+  const parts = [...sideBars, ...panel, ...(await hide(run, OTHER_GROUPS))];
+  return parts.length === 0 ? undefined : { parts, formerLayout };
 }
 
-export async function showParts(run: RunCommand, parts: readonly WorkbenchPart[]): Promise<void> {
+export async function showParts(run: RunCommand, { parts, formerLayout }: HiddenParts): Promise<void> {
   for (const part of parts.toReversed()) {
     // The user may have shown the part already.
     await run(part.hide);
     await run(part.toggle);
   }
+  // The min size of a group can have changed the proportions.
+  const hasSameGroups = shapeOf(await layoutOf(run)) === shapeOf(formerLayout);
+  if (parts.includes(OTHER_GROUPS) && hasSameGroups) await run('vscode.setEditorLayout', formerLayout);
+}
+
+function shapeOf(layout: EditorLayout): string {
+  return JSON.stringify(layout, ['orientation', 'groups']);
 }
 
 /** Returns undefined in a floating window, because the side bars belong to the main window. */

@@ -20,7 +20,7 @@ export async function expectSameStops(lesson: ReadLesson, player: Page): Promise
   expect.soft(withoutLayout(played), 'the player').toEqual(withoutLayout(screens));
   if (run.panels?.isMain !== true) {
     expectOneLayout(screens, 'the editor');
-    expectOneLayout(played, 'the player');
+    expectPlayerLayout(played);
     if (WITH_ARROWHEADS.includes(id))
       for (const each of [screens, played]) expect(each.at(-1)!.layout.rowYs).not.toEqual([]);
     const blank = screens.filter(({ heads, highlighted }) => heads.length === 0 || highlighted === '');
@@ -47,7 +47,15 @@ function withoutLayout(screens: Screens): object[] {
   return screens.map(({ layout: _layout, ...screen }) => screen);
 }
 
-/** Each stop has the lanes of the ending, and its arrowheads are where the ending has them. */
+/** An ending that is zoomed out has its own layout, which is about as wide as that of the other stops. */
+function expectPlayerLayout(played: Screens): void {
+  const [step, ending] = played.slice(-2).map(({ layout }) => layout.playerPicture!);
+  const isZoomedOut = ending!.scale < step!.scale;
+  expectOneLayout(isZoomedOut ? played.slice(0, -1) : played, 'the player');
+  expect.soft(ending!.widthPx / step!.widthPx, 'the width of the ending in the player').toBeGreaterThan(0.85);
+}
+
+/** Each stop has the lanes of the last one, and its arrowheads are where the last one has them. */
 function expectOneLayout(screens: Screens, viewName: string): void {
   const ending = screens.at(-1)!.layout;
   const moved = (positions: number[], final: number[]): number[] =>
@@ -60,7 +68,7 @@ function expectOneLayout(screens: Screens, viewName: string): void {
   }
 }
 
-/** An answer adds only its feedback. The chapter note and the figure have one place each before the ending. */
+/** An answer adds only its feedback. The chapter note and the figure have one place each after the introduction. */
 function expectStillPage(screens: Screens, viewName: string): void {
   const asked = screens.findIndex(({ isQuestion }) => isQuestion);
   const [before, after] = screens.slice(asked).map(({ step, result, layout: { picture, figure, choiceTops } }) => {
@@ -68,8 +76,8 @@ function expectStillPage(screens: Screens, viewName: string): void {
   });
   expect(before!.picture).not.toEqual([]);
   expect.soft(after, `the answer in ${viewName}`).toEqual(before);
-  const noteTops = new Set(screens.flatMap(({ layout }) => layout.noteTop ?? []));
-  const figureTops = new Set(screens.slice(0, -1).flatMap(({ layout }) => layout.figureTop ?? []));
+  const noteTops = new Set(screens.slice(1).flatMap(({ layout }) => layout.noteTop ?? []));
+  const figureTops = new Set(screens.slice(1, -1).flatMap(({ layout }) => layout.figureTop ?? []));
   expect.soft(noteTops.size, `places of the chapter note in ${viewName}`).toBe(1);
   expect.soft(figureTops.size, `places of the figure in ${viewName}`).toBeLessThanOrEqual(1);
   expectFigureAtEnding(screens, [...figureTops][0], viewName);

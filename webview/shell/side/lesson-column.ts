@@ -11,6 +11,7 @@ import type { NextScenario } from '../../features/notes/next-scenario';
 import { resultText, shownCaption } from '../../features/notes/step-text';
 import { isAtRule, isLesson } from '../../store/steps/lesson';
 import { captionOf } from '../../store/steps/step-caption';
+import { isLastStep } from '../../store/steps/step-position';
 import { currentStop, writtenStops } from '../../store/steps/stops';
 import type { EditorStop } from '../../store/steps/stops';
 import type { Run } from '../../store/store';
@@ -124,13 +125,14 @@ export function createLessonColumn(
       case 'question':
         return { text, rest: annotatedStep === store.step ? ownNotes : nothing };
       case 'step': {
-        const links = isLesson(run)
-          ? nothing
-          : html`${insertLink(transport, run)}${references}<div class="offers">${next.puzzleLink()}</div>`;
+        const links = isLesson(run) ? nothing : html`${references}<div class="offers">${next.puzzleLink()}</div>`;
+        const insertion = isLesson(run) ? nothing : insertLink(transport, run);
         // The passage is first, because its height is the same at each step. Below the diagram, only one of the two fits.
         const [above, below] = sideTabs.isNarrow ? [nothing, passages] : [passages, nothing];
         const unmet = isLesson(run) ? nothing : unmetSentence(run);
-        return { text: [text, ownNotes], note: [unmet, above, chapterNote], rest: [below, links] };
+        // At the last step, the excerpt leaves room for the link, which the figure can cover before.
+        const [kept, scrolled] = isLastStep(store) ? [insertion, nothing] : [nothing, insertion];
+        return { text: [text, ownNotes], note: [unmet, above, chapterNote, kept], rest: [below, scrolled, links] };
       }
       case 'ending':
         return {
