@@ -10,3 +10,16 @@ export function memoize<K, V>(compute: (key: K) => V, maxEntries = Infinity): (k
     return result;
   };
 }
+
+/** Caches the results of a load. Concurrent calls share one attempt, and the call after a rejection retries it. */
+export function memoizeLoad<K = void, V = unknown>(load: (key: K) => Promise<V>): (key: K) => Promise<V> {
+  const attempts = new Map<K, Promise<V>>();
+  return (key) => {
+    const known = attempts.get(key);
+    if (known !== undefined) return known;
+    const attempt = load(key);
+    attempts.set(key, attempt);
+    attempt.catch(() => attempts.delete(key));
+    return attempt;
+  };
+}

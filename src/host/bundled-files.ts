@@ -7,6 +7,7 @@
  */
 import { Disposable, EventEmitter, FileSystemError, FileType, MarkdownString, Uri, workspace } from 'vscode';
 import type { FileChangeEvent, FileStat, FileSystemProvider } from 'vscode';
+import { memoizeLoad } from '../base/memoize';
 import { entryAt, folderIndex } from './bundled-tree';
 import type { FolderIndex } from './bundled-tree';
 
@@ -24,21 +25,17 @@ export function isBundled(uri: Uri): boolean {
 /** `paths` resolves to all bundled files, relative to `media`. */
 export function registerBundledFiles(extensionUri: Uri, paths: () => Promise<readonly string[]>): Disposable {
   const changes = new EventEmitter<FileChangeEvent[]>();
-  const contents = new Map<string, Promise<Uint8Array>>();
-  let listing: Promise<FolderIndex> | undefined;
-  const index = (): Promise<FolderIndex> => (listing ??= paths().then(folderIndex));
+  const contentOf = memoizeLoad(async (path: string) =>
+    workspace.fs.readFile(Uri.joinPath(extensionUri, 'media', path)),
+  );
+  const index = memoizeLoad<void, FolderIndex>(() => paths().then(folderIndex));
 
   const read = async (uri: Uri): Promise<Uint8Array> => {
     // Only indexed files are read, which prevents path traversal.
     const entry = entryAt(await index(), uri.path);
     if (entry === undefined) throw FileSystemError.FileNotFound(uri);
     if (entry === 'folder') throw FileSystemError.FileIsADirectory(uri);
-    let content = contents.get(uri.path);
-    if (!content) {
-      content = Promise.resolve(workspace.fs.readFile(Uri.joinPath(extensionUri, 'media', uri.path)));
-      contents.set(uri.path, content);
-    }
-    return content;
+    return contentOf(uri.path);
   };
 
   const provider: FileSystemProvider = {

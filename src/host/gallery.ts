@@ -1,12 +1,12 @@
 /** The index of bundled scenarios and notes. It is generated at build time and loaded on first use. */
 import { Uri, workspace } from 'vscode';
+import { memoizeLoad } from '../base/memoize';
 import type { Gallery, GalleryFile } from '../notes/course/gallery';
 import { bundledUri } from './bundled-files';
 
-/** Returns a loader that caches the index. It rejects if the extension package is broken. */
+/** Returns a loader that caches the index. It rejects if the extension package is broken, or if its download fails. */
 export function galleryOf(extensionUri: Uri): () => Promise<Gallery> {
-  let loading: Promise<Gallery> | undefined;
-  return () => (loading ??= read(Uri.joinPath(extensionUri, 'dist', 'gallery.json')));
+  return memoizeLoad<void, Gallery>(() => read(Uri.joinPath(extensionUri, 'dist', 'gallery.json')));
 }
 
 async function read(uri: Uri): Promise<Gallery> {

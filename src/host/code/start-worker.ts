@@ -1,5 +1,6 @@
 /** Starts workers from the files of the package, which are read on first use. */
 import { workspace } from 'vscode';
+import { memoizeLoad } from '../../base/memoize';
 import type { Thread } from '../../explore/threads';
 import { ENGINE_FILES } from '../../user-code/engine';
 import { linkWorker } from '../../player/html/link-worker';
@@ -7,12 +8,12 @@ import { packageUri } from './package-uri';
 import type { EngineFiles } from './worker';
 import { workerPlatform } from './worker-platform';
 
-let files: Promise<readonly [script: string, engine: EngineFiles]> | undefined;
+const cachedFiles = memoizeLoad(readFiles);
 
 /** Returns a worker that queues its messages until it has started. */
 export function startWorker(): Thread {
   const errorListeners: ((error: unknown) => void)[] = [];
-  const started = readFiles()
+  const started = cachedFiles()
     .then(([script, engine]) => {
       const thread = workerPlatform().createWorker(script);
       thread.on('error', fail);
@@ -36,20 +37,13 @@ export function startWorker(): Thread {
   }
 }
 
-function readFiles(): NonNullable<typeof files> {
+async function readFiles(): Promise<readonly [script: string, engine: EngineFiles]> {
   const readBytes = async (name: string): Promise<Uint8Array> => workspace.fs.readFile(packageUri(`dist/${name}`));
   const readText = async (name: string): Promise<string> => new TextDecoder().decode(await readBytes(name));
-  files ??= Promise.all([
+  const [worker, script, wasm] = await Promise.all([
     linkWorker(readText, 'code-worker.js'),
     readText(ENGINE_FILES.script),
     readBytes(ENGINE_FILES.wasm),
-  ]).then(
-    ([worker, script, wasm]) => [worker, { script, wasm }],
-    (error: unknown) => {
-      // A failed read, for example over the network in the web host, is retried on the next use.
-      files = undefined;
-      throw error;
-    },
-  );
-  return files;
+  ]);
+  return [worker, { script, wasm }];
 }

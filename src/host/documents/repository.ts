@@ -3,6 +3,9 @@ import { Uri, workspace } from 'vscode';
 import { exists, nameOf } from '../files';
 import { isSameUri, pathInside } from '../uris';
 
+/** The scheme of a repository on GitHub or Azure Repos that is opened without a clone. It has no `.git` folder. */
+const VIRTUAL_REPOSITORY_SCHEME = 'vscode-vfs';
+
 let ceilings: readonly Uri[] = [];
 
 /** Takes the value of `GIT_CEILING_DIRECTORIES`. `npm start` sets it, because its default folder is in Faultline's clone. */
@@ -13,6 +16,7 @@ export function setGitCeilings(paths: string | undefined, platform: string): voi
 
 /** A workspace inside a hidden folder of a repository, such as `.cache`, is normally not committed. */
 export async function isInRepository(folder: Uri): Promise<boolean> {
+  if (folder.scheme === VIRTUAL_REPOSITORY_SCHEME) return true;
   const root = workspace.getWorkspaceFolder(folder)?.uri;
   let current = folder;
   // A parent folder may be unreadable.

@@ -41,6 +41,8 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
   store.on('step', () => {
     linked = undefined;
     isExpanded = false;
+    // A failed download is retried once per step, because a retry at each render would loop.
+    for (const [name, page] of pages) if (typeof page === 'string') pages.delete(name);
   });
   for (const topic of ['run', 'progress', 'annotations'] as const) {
     store.on(topic, () => {

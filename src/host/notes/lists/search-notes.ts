@@ -4,6 +4,7 @@
  */
 import { workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
+import { memoizeLoad } from '../../../base/memoize';
 import { lookUpFigures, missingTexts } from '../../../notes/book/look-up';
 import type { BookMatch } from '../../../notes/book/look-up';
 import type { Gallery } from '../../../notes/course/gallery';
@@ -23,15 +24,15 @@ type Choice = QuickPickItem & { readonly see?: string; readonly note?: OwnNote }
 /** Maximum number of user notes listed for an empty query, so that the chapters remain visible. */
 const MAX_INITIAL_NOTES = 10;
 
-let cachedSearch: Promise<(query: string) => NoteHit[]> | undefined;
+const bundledSearchOf = memoizeLoad(async (host: Host) =>
+  createNoteSearch(await sectionsOf(host), await host.gallery()),
+);
 
 /** Shows the quick pick, prefilled with `query`. Resolves once it is shown and populated. */
 export async function promptSearchNotes(host: Host, query = ''): Promise<void> {
   const view = host.views.active();
   const gallery = await host.gallery();
-  const searchBundled = await (cachedSearch ??= sectionsOf(host).then((sections) =>
-    createNoteSearch(sections, gallery),
-  ));
+  const searchBundled = await bundledSearchOf(host);
   let searchOwn = (_query: string): NoteHit[] => [];
   let own: readonly { readonly section: NoteSection; readonly note: OwnNote }[] = [];
   const pick = createSearchPick<Choice>('Words in your notes, the chapter notes and the glossary');
