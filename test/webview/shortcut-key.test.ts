@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { shortcutKey } from '../../webview/ui/shortcut-key';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { shortcutKey, shortcutLabel } from '../../webview/ui/shortcut-key';
 
 test.each([
   ['Russian', 'ф', 'KeyA', false, 'a'],
@@ -20,4 +20,13 @@ test.each([
   ['any layout', 'ArrowDown', 'ArrowDown', false, 'ArrowDown'],
 ])('%s: “%s” on %s', (_layout, key, code, shiftKey, expected) => {
   expect(shortcutKey({ key, code, shiftKey })).toBe(expected);
+});
+
+test.each([
+  ['Macintosh; Intel Mac OS X 10_15_7', ['⌘S', 'Option+Drag']],
+  ['Windows NT 10.0; Win64; x64', ['Ctrl+S', 'Alt+Drag']],
+])('a label names the modifier of %s', (platform, labels) => {
+  vi.stubGlobal('navigator', { userAgent: `Mozilla/5.0 (${platform}) AppleWebKit/537.36` });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(['Ctrl+S', 'Alt+Drag'].map(shortcutLabel)).toEqual(labels);
 });

@@ -14,6 +14,7 @@ import type { Transport } from '../store/host/transport';
 import { icon } from '../ui/icon';
 import { setHidden } from '../ui/part';
 import type { Part } from '../ui/part';
+import { shortcutLabel } from '../ui/shortcut-key';
 
 export interface ChangeLine extends Part {
   readonly element: HTMLElement;
@@ -155,19 +156,21 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
 
   function whatIfButtons(): TemplateResult {
     return html`${button('Compare', 'Show this run beside the original run', () => send('compare'))}
-      ${button('Undo', 'Undo the last change (Ctrl+Z)', () => send('undo'))}${keepButtons()}`;
+      ${button('Undo', `Undo the last change (${shortcutLabel('Ctrl+Z')})`, () => send('undo'))}${keepButtons()}`;
   }
 
   /** The first button is the default, which Ctrl+S also selects. */
   function keepButtons(): TemplateResult[] {
     const [toFile, toVariant] = ['Change this scenario’s file', 'Save this run as a new scenario'];
     const inFile = (title: string): TemplateResult => button('Keep in File', title, () => send('keepInFile'));
-    const asVariant = button('Keep as a Variant', `${toVariant} (Ctrl+S)`, () => send('keepAsVariant'));
+    const asVariant = button('Keep as a Variant', `${toVariant} (${shortcutLabel('Ctrl+S')})`, () =>
+      send('keepAsVariant'),
+    );
     const asNamedVariant = button('Keep as a Variant…', `${toVariant}, and choose its name`, () =>
       transport.send({ type: 'hostCommand', command: 'keepVariant' }),
     );
     return {
-      file: [inFile(`${toFile} (Ctrl+S)`), asNamedVariant],
+      file: [inFile(`${toFile} (${shortcutLabel('Ctrl+S')})`), asNamedVariant],
       variant: [asVariant, inFile(toFile)],
       copy: [asVariant],
       conflict: [asNamedVariant],

@@ -3,6 +3,7 @@ import { isTimed } from '../store/run/event-labels';
 import { isComparison } from '../store/run/one-run';
 import type { Store } from '../store/store';
 import { showsTree } from '../store/view/time-axis';
+import { shortcutLabel } from '../ui/shortcut-key';
 import { unavailableReason } from './side/availability';
 import { hasColumn } from '../store/steps/lesson';
 
@@ -43,7 +44,7 @@ export const LEGEND_KEYS: LegendKeys = [
   ['D  Shift+D', 'Next or previous difference', hasDifferences],
   ['B  Escape', 'Show or dismiss an edit’s changes', hasEdits],
   ['Drag', 'Move a delivery or an operation', allowsDrag],
-  ['Alt+Drag', 'Pause a node, or partition lanes', allowsDrag],
+  [shortcutLabel('Alt+Drag'), 'Pause a node, or partition lanes', allowsDrag],
   ['L  U', 'Lose this message; remove this fault', isScenario],
   ['A', 'Add a note to this event', ({ run }) => !isComparison(run)],
   ['T', 'Spacing of time', hasSpacing],

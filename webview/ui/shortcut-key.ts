@@ -1,4 +1,4 @@
-/** Maps a key event to the character of a shortcut, on any keyboard layout. */
+/** Maps a key event to the character of a shortcut, on any keyboard layout, and names a shortcut for the platform. */
 
 type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey'>;
 
@@ -19,4 +19,10 @@ function latinLetterOf(key: string, code: string): string | undefined {
   if (/^[a-z]$/i.test(key)) return key;
   const isOtherScript = /^[^\p{Script=Latin}\p{ASCII}]+$/u.test(key);
   return isOtherScript ? /^Key([A-Z])$/.exec(code)?.[1] : undefined;
+}
+
+/** Takes a shortcut in the notation of Windows and Linux. On an Apple keyboard, “Ctrl+S” becomes “⌘S”. */
+export function shortcutLabel(shortcut: string): string {
+  const isApple = /Macintosh|iPad|iPhone/.test(globalThis.navigator?.userAgent ?? '');
+  return isApple ? shortcut.replace('Ctrl+', '⌘').replace('Alt+', 'Option+') : shortcut;
 }

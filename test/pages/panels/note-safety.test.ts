@@ -95,7 +95,7 @@ test('a busy host gets a banner, and saves the note once when it responds', asyn
   await view.page.keyboard.type(' and more');
   await unblockHost();
   await banner().waitFor({ state: 'detached' });
-  await view.page.getByText('Ctrl+Enter saves').waitFor();
+  await view.page.getByText('Enter saves').waitFor();
   expect(await field().inputValue()).toBe(`${TEXT} and more`);
   await field().press('Escape');
   await expect.poll(() => view.page.getByRole('note').filter({ hasText: TEXT }).count()).toBe(1);

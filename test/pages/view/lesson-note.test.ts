@@ -48,14 +48,14 @@ test.each([924, 462])('at %i px, the form leaves the rule and the task visible, 
   await view.press('a');
   const name = view.page.getByRole('textbox', { name: 'Your name' });
   await expect.poll(() => name.inputValue()).toBe('Anna');
-  await view.page.getByText('Ctrl+Enter saves in').waitFor();
+  await view.page.getByText('Enter saves in').waitFor();
   await view.page.keyboard.type('We had this.');
   await view.screenshot(`lesson-note-${width}`);
   for (const selector of ['.lesson .rule', '.lesson .try', 'textarea', '.signed input', 'button[type=submit]'])
     await expect.poll(() => view.page.locator(selector).evaluate(isUncovered), { message: selector }).toBe(true);
 
   await name.fill('');
-  await view.page.getByText('Ctrl+Enter saves', { exact: true }).waitFor();
+  await view.page.getByText(/^(Ctrl\+|⌘)Enter saves$/).waitFor();
   expect(await name.inputValue()).toBe('');
   await button('Save').click();
   await view.page.getByRole('switch').waitFor();

@@ -23,7 +23,7 @@ import { glyph } from '../../ui/glyphs';
 import { renderBlocks } from './note-blocks';
 import { noteStyles } from './note-styles';
 import { panelStyles } from '../../ui/panel-styles';
-import { shortcutKey } from '../../ui/shortcut-key';
+import { shortcutKey, shortcutLabel } from '../../ui/shortcut-key';
 import { truncatedLine } from '../../../src/base/text';
 import { fieldStyles } from '../../ui/form-styles';
 
@@ -147,7 +147,7 @@ export class NoteEditor extends LitElement {
   #help(): string {
     if (this.saving) return 'Saving…';
     if (this.needsFolder) return 'To save this draft, open a folder, and then this scenario again';
-    const action = this.keeps ? 'Ctrl+Enter keeps the what-if and saves the note' : 'Ctrl+Enter saves';
+    const action = `${shortcutLabel('Ctrl+Enter')} ${this.keeps ? 'keeps the what-if and saves the note' : 'saves'}`;
     if (this.file === '') return action;
     return `${action} in ${this.file}${this.ignored ? ' (private: Git ignores this file)' : ''}`;
   }

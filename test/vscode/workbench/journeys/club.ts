@@ -64,7 +64,7 @@ async function writeNote(workbench: Workbench, view: Frame, author: string, text
   await view.getByRole('textbox', { name: 'Text of the note, in Markdown' }).fill(text);
   const name = view.getByRole('textbox', { name: 'Your name' });
   // The name arrives with the file. A known name is folded.
-  await view.getByText('Ctrl+Enter saves in').waitFor();
+  await view.getByText('Enter saves in').waitFor();
   if (!(await name.isVisible())) await view.locator('fl-note-editor summary').click();
   await name.fill(author);
   await workbench.screenshot('club-form');
