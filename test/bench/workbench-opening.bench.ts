@@ -1,11 +1,12 @@
 /**
  * Measures opening the scenarios of a path in a real VS Code, from the click until the first picture that responds to
  * the right arrow key. The baseline is a custom editor that shows one word, opened in turn with the scenarios.
+ * The Explorer opens the files. *Chapters* is visible for the other measurements, as it is for a reader.
  * FAULTLINE_BENCH_RUNS sets the number of scenarios.
  */
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Locator } from 'playwright-core';
+import type { CDPSession, Locator, Page } from 'playwright-core';
 import { root } from '../../scripts/shell.mjs';
 import { startTestServer } from '../vscode/workbench/server';
 import { openWorkbench } from '../vscode/workbench/workbench';
@@ -31,6 +32,8 @@ const PATH = [
 ];
 const SCENARIOS = PATH.slice(0, Number(process.env['FAULTLINE_BENCH_RUNS'] ?? PATH.length));
 const EMPTY_FILE = 'baseline.empty';
+/** VS Code debounces the refresh of a tree, so a part of its cost follows the picture. */
+const TREE_REFRESH_MS = 1_000;
 
 /** The times of one run. */
 interface Times {
@@ -41,6 +44,11 @@ interface Times {
   readonly next: PictureTime;
 }
 
+interface Run extends Times {
+  /** The CPU time of the window's main thread, which the webviews of the VS Code server share. */
+  readonly nextCpuMs: number;
+}
+
 export async function bench(): Promise<Figure[]> {
   const server = await startTestServer();
   const workbench = await openWorkbench({ server });
@@ -49,13 +57,21 @@ export async function bench(): Promise<Figure[]> {
     const first = await timeToPicture(explorerRow(workbench, fileOf(FIRST_SCENARIO)));
     await workbench.execute('workbench.action.closeAllEditors');
     await workbench.execute('faultline.openItem', PATH[0]);
-    const runs: Times[] = [];
-    for (const id of SCENARIOS) runs.push(await measureRun(workbench, id));
+    const session = await workbench.page.context().newCDPSession(workbench.page);
+    await session.send('Performance.enable');
+    const runs: Run[] = [];
+    for (const id of SCENARIOS) runs.push(await measureRun(workbench, session, id));
     return [
       { name: 'first scenario after the start', value: first.ms, unit: 'ms', note: 'one sample' },
       figureOf('open the empty editor', runs, 'openEmpty'),
       figureOf('open a scenario of a path', runs, 'open', 'openEmpty'),
       figureOf('Next', runs, 'next', 'openEmpty'),
+      {
+        name: 'CPU time of Next',
+        value: median(runs.map((run) => run.nextCpuMs)),
+        unit: 'ms',
+        note: `median of ${runs.length}`,
+      },
       figureOf('return to the empty editor', runs, 'returnToEmpty'),
       figureOf('return to a hidden scenario', runs, 'returnToTab', 'returnToEmpty'),
       {
@@ -83,22 +99,32 @@ async function writeFiles(workbench: Workbench): Promise<void> {
 }
 
 /** Starts and ends with one tab, which has a bundled scenario. Only those have *Next*. */
-async function measureRun(workbench: Workbench, id: string): Promise<Times> {
+async function measureRun(workbench: Workbench, session: CDPSession, id: string): Promise<Run> {
   const tabs = workbench.page.locator('.tabs-container .tab');
   await skipToEnding(workbench);
   // The return to this tab is checked with the right arrow key, which needs a later step.
   await workbench.execute('faultline.first');
   await workbench.execute('workbench.action.keepEditor');
+  await workbench.execute('workbench.files.action.focusFilesExplorer');
   const openEmpty = await timeToPicture(explorerRow(workbench, EMPTY_FILE));
   await workbench.execute('workbench.action.keepEditor');
   const open = await timeToPicture(explorerRow(workbench, fileOf(id)));
+  await workbench.execute('faultline.gallery.focus');
   const returnToEmpty = await timeToPicture(tabs.filter({ hasText: EMPTY_FILE }));
   const returnToTab = await timeToPicture(tabs.first());
   await workbench.execute('workbench.action.closeOtherEditors');
   await skipToEnding(workbench);
   const view = await workbench.webview('.next');
+  const cpuBeforeMs = await settledCpuMs(workbench.page, session);
   const next = await timeToPicture(view.getByRole('button', { name: /^Next (lesson|scenario)/ }));
-  return { openEmpty, open, returnToEmpty, returnToTab, next };
+  const nextCpuMs = (await settledCpuMs(workbench.page, session)) - cpuBeforeMs;
+  return { openEmpty, open, returnToEmpty, returnToTab, next, nextCpuMs };
+}
+
+async function settledCpuMs(page: Page, session: CDPSession): Promise<number> {
+  await page.waitForTimeout(TREE_REFRESH_MS);
+  const { metrics } = await session.send('Performance.getMetrics');
+  return metrics.find(({ name }) => name === 'ThreadTime')!.value * 1_000;
 }
 
 async function skipToEnding(workbench: Workbench): Promise<void> {
