@@ -102,7 +102,9 @@ async function loadBundledBases(): Promise<ReadonlyMap<string, Uri>> {
     for (const name of await filesIn(folder))
       bases.set(bundledBasePath(withoutExtension(name)), Uri.joinPath(folder, name));
   }
-  return (bundledBases = bases);
+  // The list is empty if the download of the index has failed, so the next call retries it.
+  if (bases.size > 0) bundledBases = bases;
+  return bases;
 }
 
 /** Returns the editor's text if the file is open, or else the saved text. Undefined if the file cannot be read. */
