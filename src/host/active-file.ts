@@ -1,5 +1,5 @@
-/** Determines the default file for a command invoked without one, and the editor column for opening another file. */
-import { ViewColumn, window } from 'vscode';
+/** Determines the default file for a command invoked without one, and protects the active tab. */
+import { commands, window } from 'vscode';
 import type { Uri } from 'vscode';
 import type { Views } from './view/views';
 
@@ -9,12 +9,10 @@ export function activeFile(views: Views): Uri | undefined {
   return view?.panel.active ? view.uri : (window.activeTextEditor?.document.uri ?? view?.uri);
 }
 
-/**
- * Returns the active column, or the one beside it if the active tab is a built-in page, such as the walkthrough, that
- * would be replaced.
- */
-export function targetColumn(): ViewColumn {
+/** Call before opening a file, which would replace a built-in page in a preview tab, such as the walkthrough. */
+export async function keepBuiltInPage(): Promise<void> {
   const { activeTab } = window.tabGroups.activeTabGroup;
   // VS Code reports no `input` for its built-in pages.
-  return activeTab !== undefined && activeTab.input === undefined ? ViewColumn.Beside : ViewColumn.Active;
+  if (activeTab?.isPreview && activeTab.input === undefined)
+    await commands.executeCommand('workbench.action.keepEditor');
 }

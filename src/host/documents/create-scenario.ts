@@ -1,7 +1,7 @@
 /** Creates a scenario file and opens its diagram. Every new scenario, copy, variant and counterexample is created here. */
 import { Uri, ViewColumn, window, workspace } from 'vscode';
 import { reservedNameProblem } from '../../base/file-names';
-import { targetColumn } from '../active-file';
+import { keepBuiltInPage } from '../active-file';
 import { exists, nameOf } from '../files';
 import { freeName } from '../free-name';
 import type { Host } from '../host';
@@ -44,7 +44,6 @@ const NAME = /^[\p{L}\p{N}][\p{L}\p{N}_. -]*\.scenario\.yaml$/u;
 
 /** Resolves to the URI of the new file, or to undefined if the user cancels. Rejects with a `WriteError`. */
 export async function createScenario(host: Host, scenario: NewScenario): Promise<Uri | undefined> {
-  const column = targetColumn();
   const view = host.views.active();
   const target = scenario.existing ?? (await chooseTarget(host, scenario));
   const text = target && (await scenario.text(target));
@@ -65,16 +64,16 @@ export async function createScenario(host: Host, scenario: NewScenario): Promise
   if (isNew) notesIndex().addScenario(target);
   if (scenario.staysClosed) return target;
   if (view && scenario.origin && isSameUri(view.uri, scenario.origin)) keepViewFor(target, view, host.views.all);
-  await (scenario.showsText ? openTextAndDiagram(target, column) : openDiagram(target, column));
+  await keepBuiltInPage();
+  await (scenario.showsText ? openTextAndDiagram(target) : openDiagram(target));
   const event = scenario.event?.();
   if (event !== undefined && event >= 0) goToLocation(host, target, { kind: 'step', event }).catch(host.onError);
   return target;
 }
 
-async function openTextAndDiagram(uri: Uri, textColumn: ViewColumn): Promise<void> {
-  // If the text opens beside the walkthrough, the diagram must not cover the walkthrough either.
-  const diagramColumn = textColumn === ViewColumn.Active ? adjacentColumn() : ViewColumn.Beside;
-  await openSource(uri, textColumn);
+async function openTextAndDiagram(uri: Uri): Promise<void> {
+  const diagramColumn = adjacentColumn();
+  await openSource(uri, ViewColumn.Active);
   await openDiagram(uri, diagramColumn);
 }
 

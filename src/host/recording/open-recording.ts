@@ -1,11 +1,11 @@
 /** “Open Trace or Log…”: opens a file, a folder, a trace on a server or a bundled recording as a diagram. */
 import { Uri, commands, window, workspace } from 'vscode';
-import type { QuickPickItem, ViewColumn } from 'vscode';
+import type { QuickPickItem } from 'vscode';
 import { baseName } from '../../base/relative-path';
 import { findFiles } from '../files';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
-import { targetColumn } from '../active-file';
+import { keepBuiltInPage } from '../active-file';
 import { RECORDING_EDITOR } from '../open';
 import { separator } from '../search-pick';
 import { selectionUri } from './joined-logs';
@@ -40,13 +40,13 @@ const FOLDER_DIALOG = { canSelectFolders: true, canSelectFiles: false };
 
 export async function openRecording(host: Host, kind: keyof typeof PICKERS): Promise<void> {
   const { files, placeHolder, openLabel } = PICKERS[kind];
-  const column = targetColumn();
+  await keepBuiltInPage();
   const chosen = await window.showQuickPick(choices(host, files), { placeHolder });
   if (chosen === undefined) return;
   if (chosen.command !== undefined) return commands.executeCommand(chosen.command);
   const dialog = chosen.isFolder ? FOLDER_DIALOG : { canSelectMany: true };
   const uris = chosen.uri ? [chosen.uri] : await window.showOpenDialog({ openLabel, ...dialog });
-  if (uris !== undefined && uris.length > 0) await openAsDiagram(selectionUri(uris), column);
+  if (uris !== undefined && uris.length > 0) await openAsDiagram(selectionUri(uris));
 }
 
 /**
@@ -63,8 +63,8 @@ export async function openSelectedLogs(clicked: unknown, selected: unknown): Pro
 }
 
 /** Opens any file as a diagram. The format is detected from its content. */
-export async function openAsDiagram(uri: Uri, column?: ViewColumn): Promise<void> {
-  await commands.executeCommand('vscode.openWith', uri, RECORDING_EDITOR, column);
+export async function openAsDiagram(uri: Uri): Promise<void> {
+  await commands.executeCommand('vscode.openWith', uri, RECORDING_EDITOR);
 }
 
 async function choices(host: Host, files: string): Promise<Choice[]> {

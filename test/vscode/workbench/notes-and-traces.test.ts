@@ -11,7 +11,7 @@ import { annotateStudyNotes } from './journeys/study-notes';
 const journey = journeysInWindow({ height: 1000, settings: { 'faultline.live.debug': true } });
 
 journey('opens notes and scenarios from the gallery, and keeps a what-if', browseGallery);
-journey('follows every button of the walkthrough', followWalkthrough);
+journey('adds a note and opens a log from the walkthrough', followWalkthrough);
 journey('shows diagrams in the Markdown preview', previewMarkdown);
 journey('goes from a bullet in study notes to an annotated diagram, and to their export', annotateStudyNotes);
 journey('merges the notes of two members with Git', shareNotes);
