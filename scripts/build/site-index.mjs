@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../shell.mjs';
 import { importSource } from './import-source.mjs';
+import { EDITION_STYLE, editionChoiceHtml, inEachEdition } from './site-edition.mjs';
 import { PAIR_LINK, pairPictures } from './site-pair.mjs';
 import { previewTags } from './site-preview.mjs';
 import { SLIDER_STYLE, sliderHtml } from './site-slider.mjs';
@@ -45,7 +46,8 @@ nav span { display: block; color: var(--quiet); font-size: 0.9rem; }
 `;
 
 /**
- * @param {{ file: string, number: string, topic: string, subjects: string[] }[]} chapters
+ * @typedef {{ number: string, topic: string, subjects: string[] }} ChapterNames
+ * @param {{ file: string, first: ChapterNames, second: ChapterNames }[]} chapters
  * @param {string | undefined} address of the repository
  * @param {string | undefined} site the address of the site
  */
@@ -61,7 +63,7 @@ export function indexHtml(chapters, address, site) {
 ${previewTags({ title: TITLE, description: DESCRIPTION, file: '' }, site)}
 <title>${TITLE}</title>
 <link rel="icon" href="${icon}">
-<style>${STYLE}${SLIDER_STYLE}</style>
+<style>${STYLE}${SLIDER_STYLE}${EDITION_STYLE}</style>
 </head>
 <body>
 <main>
@@ -72,6 +74,7 @@ To inject faults and add your notes, <a href="#extension">get the extension</a>.
 ${sliderHtml()}
 ${pairHtml()}
 <h2 id="chapters">Chapters</h2>
+${editionChoiceHtml()}
 <nav aria-label="Chapters"><ul>
 ${chapters.map(chapterHtml).join('\n')}
 </ul></nav>
@@ -104,9 +107,12 @@ function svgUrl(svg) {
   return `data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')}`;
 }
 
-function chapterHtml({ file, number, topic, subjects }) {
-  const title = `<span>${htmlText(number)}</span> <b>${htmlText(topic)}</b>`;
-  return `<li><a href="${htmlText(file)}">${title} <span>${htmlText(subjects.join(' · '))}</span></a></li>`;
+function chapterHtml(chapter) {
+  const names = inEachEdition((edition) => {
+    const { number, topic, subjects } = chapter[edition];
+    return `<span>${htmlText(number)}</span> <b>${htmlText(topic)}</b> <span>${htmlText(subjects.join(' · '))}</span>`;
+  });
+  return `<li><a href="${htmlText(chapter.file)}">${names}</a></li>`;
 }
 
 function installationHtml(address) {

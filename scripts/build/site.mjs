@@ -7,8 +7,10 @@ import { importSource } from './import-source.mjs';
 import { indexHtml } from './site-index.mjs';
 import { PREVIEW_IMAGE, previewTags } from './site-preview.mjs';
 
-const { CONTENTS, chaptersOf, htmlText, pathOf, titleInBothEditions } = await importSource(`
-  export { chaptersOf, titleInBothEditions } from './src/notes/course/chapters';
+const { CONTENTS, byEdition, chapterName, chaptersOf, htmlText, pathOf, sectionTitle } = await importSource(`
+  export { byEdition } from './src/base/edition';
+  export { sectionTitle } from './src/notes/book/path-sections';
+  export { chapterName, chaptersOf } from './src/notes/course/chapters';
   export { CONTENTS } from './src/notes/course/contents';
   export { htmlText } from './src/notes/markdown/html-text';
   export { pathOf } from './src/notes/course/paths';
@@ -46,14 +48,18 @@ export function writeSite(folder, address, site) {
 }
 
 /** Adds the link preview and the links to the index and the next chapter. The player reads the links from the head. */
-function chapterHtml(player, { file, number, topic, subjects, scenarioCount }, next, site) {
-  const description = `${scenarioCount} step-by-step diagrams with questions, for readers of “Designing Data-Intensive Applications”: ${subjects.join(' · ')}`;
-  const preview = previewTags({ title: `${number}: ${topic}`, description, file }, site);
+function chapterHtml(player, { file, first, second, scenarioCount }, next, site) {
+  const description = `${scenarioCount} step-by-step diagrams with questions, for readers of “Designing Data-Intensive Applications”: ${first.subjects.join(' · ')}`;
+  // A link preview cannot know the reader's edition.
+  const numbers = `${first.number} (2nd ed. ${second.number.replace(/^Chapters? /, '')})`;
+  const preview = previewTags({ title: `${numbers}: ${first.topic}`, description, file }, site);
   const links = [
-    ...(next === undefined ? [] : [{ relation: 'next', href: next.file, title: htmlText(next.topic), lead: 'Next: ' }]),
-    { relation: 'index', href: 'index.html', title: 'All chapters', lead: '' },
+    ...(next === undefined ? [] : [linkToNext(next)]),
+    { relation: 'index', href: 'index.html', title: 'All chapters', lead: '', data: '' },
   ];
-  const head = links.map(({ relation, href, title }) => `<link rel="${relation}" href="${href}" title="${title}">`);
+  const head = links.map(
+    ({ relation, href, title, data }) => `<link rel="${relation}" href="${href}" title="${title}"${data}>`,
+  );
   const anchors = links.map(({ href, title, lead }) => `<a href="${href}">${lead}${title}</a>`);
   const navigation = `<nav class="p-site p-screen-only" aria-label="Chapters">${anchors.join('')}</nav>`;
   // A messenger reads only the start of a page, so the tags precede the style sheet. The handout ends the page.
@@ -62,20 +68,20 @@ function chapterHtml(player, { file, number, topic, subjects, scenarioCount }, n
   return start + navigation + player.slice(end);
 }
 
+function linkToNext({ file, first, second }) {
+  const data = ` data-second="${htmlText(second.topic)}"`;
+  return { relation: 'next', href: file, title: htmlText(first.topic), lead: 'Next: ', data };
+}
+
 /** Returns the chapters that have a path, in book order. */
 function listChapters(gallery) {
-  return chaptersOf(gallery).flatMap((chapter) => {
-    const { id, topic } = chapter;
+  return chaptersOf(gallery).flatMap(({ id }) => {
     const path = pathOf(gallery, id);
     if (path.length === 0) return [];
-    const subjects = CONTENTS.get(id).map(({ title }) => title);
-    return {
-      id,
-      file: `${id}.html`,
-      number: titleInBothEditions(chapter),
-      topic,
-      subjects,
-      scenarioCount: path.length,
-    };
+    const names = byEdition((edition) => {
+      const [number, topic] = chapterName(id, edition);
+      return { number, topic, subjects: CONTENTS.get(id).map((section) => sectionTitle(section, edition)) };
+    });
+    return { id, file: `${id}.html`, ...names, scenarioCount: path.length };
   });
 }

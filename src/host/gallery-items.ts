@@ -17,6 +17,13 @@ export interface ScenarioItem extends ListedFile {
   readonly scenario: GalleryScenario;
 }
 
+/** VS Code identifies a row by its object, so this item stays the same while its target changes. */
+interface ContinueItem {
+  readonly is: 'continue';
+  readonly chapter: Chapter;
+  readonly path: readonly GalleryScenario[];
+}
+
 export type Item =
   | {
       readonly is: 'chapter';
@@ -24,7 +31,9 @@ export type Item =
       readonly path: readonly GalleryScenario[];
       readonly children: readonly Item[];
     }
-  | { readonly is: 'start' | 'continue'; readonly target: ScenarioItem }
+  | { readonly is: 'start'; readonly target: ScenarioItem }
+  | ContinueItem
+  | { readonly is: 'edition' }
   | ({ readonly is: 'section'; readonly section: PathSection; readonly children: readonly Item[] } & ListedFile)
   | { readonly is: 'summary'; readonly chapter: Chapter; readonly scenarios: readonly GalleryScenario[] }
   | { readonly is: 'puzzle'; readonly puzzle: Puzzle; readonly id: string }
@@ -36,8 +45,12 @@ export type Item =
 
 export function rootItems(gallery: Gallery, puzzles: readonly Puzzle[]): Item[] {
   const { length: terms } = gallery.glossary;
+  const chapters = chaptersOf(gallery).map((chapter) => chapterItem(chapter, pathOf(gallery, chapter.id), puzzles));
+  const target = rowOf(chapters, FIRST_LESSON, undefined);
   return [
-    ...chaptersOf(gallery).map((chapter) => chapterItem(chapter, pathOf(gallery, chapter.id), puzzles)),
+    ...(target?.is === 'scenario' ? [{ is: 'start', target } as const] : []),
+    { is: 'edition' },
+    ...chapters,
     { is: 'puzzles', children: puzzles.map((puzzle) => ({ is: 'puzzle', puzzle, id: `puzzles/${puzzle.id}` })) },
     ...(terms > 0 ? [{ is: 'glossary', terms, uri: bundledUri(GLOSSARY_PATH), kind: 'note' } as const] : []),
   ];
@@ -62,7 +75,7 @@ function chapterItem(chapter: Chapter, path: readonly GalleryScenario[], puzzles
   const more: Item = { is: 'more', chapter, children: [...exercises, ...pages, ...offPath(chapter.rest)] };
   const summary: Item[] =
     path.length === 0 ? [] : [{ is: 'summary', chapter, scenarios: scenariosIn([...sections, more]) }];
-  return { is: 'chapter', chapter, path, children: [...sections, ...summary, more] };
+  return { is: 'chapter', chapter, path, children: [{ is: 'continue', chapter, path }, ...sections, ...summary, more] };
 }
 
 function sectionItem(section: PathSection, chapter: Chapter, path: readonly GalleryScenario[]): Item {
@@ -79,19 +92,15 @@ function scenarioItem(scenario: GalleryScenario, chapter: Chapter): ScenarioItem
   return { is: 'scenario', scenario, uri: uriOf(scenario), kind: 'scenario', listedIn: chapter.id };
 }
 
-/** The tree begins with *Start here*, until the user opens any of its contents. */
-export function startItems(roots: readonly Item[], progress: Progress): Item[] {
-  if (hasStarted(progress)) return [];
-  const target = rowOf(roots, FIRST_LESSON, undefined);
-  return target?.is === 'scenario' ? [{ is: 'start', target }] : [];
+/** *Start here* is listed until the user opens any content, and *Continue* while its path is started but unfinished. */
+export function isListed(item: Item, progress: Progress): boolean {
+  if (item.is === 'start') return !hasStarted(progress);
+  return item.is !== 'continue' || scenarioToContinue(progress, item.chapter.id) !== undefined;
 }
 
-/** A started chapter begins with *Continue*, until its path is finished. */
-export function continueItems(item: Item, progress: Progress): Item[] {
-  if (item.is !== 'chapter') return [];
-  const id = scenarioToContinue(progress, item.chapter.id);
-  const scenario = item.path.find((each) => each.id === id);
-  return scenario === undefined ? [] : [{ is: 'continue', target: pathItem(scenario, item.chapter) }];
+export function continueTargetOf({ chapter, path }: ContinueItem, progress: Progress): ScenarioItem {
+  const id = scenarioToContinue(progress, chapter.id);
+  return pathItem(path.find((each) => each.id === id) ?? path[0]!, chapter);
 }
 
 /** Returns the row of a scenario in the followed chapter, or else on a path, or else in its own chapter. */

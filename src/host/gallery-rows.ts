@@ -2,46 +2,60 @@
 import { MarkdownString, ThemeColor, ThemeIcon, TreeItem, TreeItemCollapsibleState } from 'vscode';
 import type { AccessibilityInformation } from 'vscode';
 import { countText } from '../base/count';
-import { BOOK_FIGURES } from '../notes/book/figures';
-import { numberedName, titleInBothEditions } from '../notes/course/chapters';
+import type { Edition } from '../base/edition';
+import { figureNumberOf, reproducedFigureOf } from '../notes/book/figures';
+import { movedToText, sectionTitle } from '../notes/book/path-sections';
+import { chapterLabel, numberedName } from '../notes/course/chapters';
 import { shortNameOf } from '../notes/course/contents';
+import { chapterNumbered } from '../notes/matching/book-chapters';
 import { openPrediction } from '../notes/predictions/all';
 import { isDone, isMissed, progressTallyText, stateOf, tallyOf } from '../notes/course/progress';
 import type { Progress } from '../notes/course/progress';
-import { scenariosIn } from './gallery-items';
+import { continueTargetOf, scenariosIn } from './gallery-items';
 import type { Item, ScenarioItem } from './gallery-items';
 import { puzzleStateText } from './puzzles/puzzle-progress';
 
 type Mark = 'unread' | 'finished' | 'worth another try';
 
-export function treeItem(item: Item, progress: Progress): TreeItem {
+export function treeItem(item: Item, progress: Progress, edition: Edition): TreeItem {
   const { None, Collapsed, Expanded } = TreeItemCollapsibleState;
   switch (item.is) {
     case 'chapter': {
-      const row = new TreeItem(numberedName(item.chapter), Collapsed);
+      const row = new TreeItem(numberedName(item.chapter.id, edition), Collapsed);
       row.id = item.chapter.id;
       const tally = { ...tallyOf(progress, item.path, []), missed: 0 };
       row.description = tally.stepped > 0 ? `${tally.stepped}/${tally.scenarios}` : '';
-      const details = [titleInBothEditions(item.chapter), item.chapter.topic, progressTallyText(tally)];
+      const details = [chapterLabel(item.chapter.id, edition), progressTallyText(tally)];
       row.tooltip = details.filter((part) => part !== '').join(' · ');
       row.accessibilityInformation = { label: row.tooltip };
       row.contextValue = 'chapter';
       return row;
     }
+    case 'edition': {
+      const row = new TreeItem(`Book: ${edition} edition`, None);
+      row.id = 'edition';
+      row.description = 'change…';
+      row.tooltip = 'Chapter and figure numbers follow this edition. Click to change it.';
+      row.iconPath = new ThemeIcon('book');
+      row.command = { command: 'faultline.chooseEdition', title: 'Change' };
+      return row;
+    }
     case 'start':
     case 'continue': {
+      const target = item.is === 'start' ? item.target : continueTargetOf(item, progress);
       const row = new TreeItem(item.is === 'start' ? 'Start here' : 'Continue', None);
-      row.id = `${item.target.listedIn}/${item.is}`;
-      row.description = shortNameOf(item.target.scenario.id)!;
+      row.id = `${target.listedIn}/${item.is}`;
+      row.description = shortNameOf(target.scenario.id)!;
       row.iconPath = new ThemeIcon('arrow-right', new ThemeColor('textLink.foreground'));
       row.accessibilityInformation = accessibleLabel(row);
-      row.command = { command: 'faultline.openItem', title: 'Open', arguments: [item.target] };
+      row.command = { command: 'faultline.openItem', title: 'Open', arguments: [target] };
       return row;
     }
     case 'section': {
       const row = new TreeItem(item.section.title, Expanded);
       row.id = `sections/${item.section.see}`;
-      row.tooltip = `${item.section.title}: open the chapter notes`;
+      row.description = movedToText(item.section, edition) ?? '';
+      row.tooltip = `${sectionTitle(item.section, edition)}: open the chapter notes`;
       row.contextValue = 'notePage';
       row.command = { command: 'faultline.openItem', title: 'Open', arguments: [item] };
       return row;
@@ -110,11 +124,11 @@ export function treeItem(item: Item, progress: Progress): TreeItem {
       return row;
     }
     case 'scenario':
-      return scenarioRow(item, progress);
+      return scenarioRow(item, progress, edition);
   }
 }
 
-function scenarioRow(item: ScenarioItem, progress: Progress): TreeItem {
+function scenarioRow(item: ScenarioItem, progress: Progress, edition: Edition): TreeItem {
   const { id, model, chapter } = item.scenario;
   // An open prediction replaces the title and the topics, because they can name the result.
   const prediction = openPrediction(progress, id);
@@ -124,7 +138,7 @@ function scenarioRow(item: ScenarioItem, progress: Progress): TreeItem {
   const row = new TreeItem(label, TreeItemCollapsibleState.None);
   row.id = item.listedIn === chapter ? id : `${item.listedIn}/${id}`;
   row.iconPath = iconOf(mark);
-  row.description = item.isOnPath ? figureText(item) : '';
+  row.description = item.isOnPath ? figureText(item, edition) : '';
   row.accessibilityInformation = { label: `${label}, ${mark}` };
   row.contextValue = 'bundledScenario';
   const paragraphs = [
@@ -137,11 +151,13 @@ function scenarioRow(item: ScenarioItem, progress: Progress): TreeItem {
   return row;
 }
 
-/** Names the figure of this chapter that the run reproduces. Like the chapter's number, it follows the first edition. */
-function figureText({ scenario, listedIn }: ScenarioItem): string {
-  const figures = BOOK_FIGURES.filter(({ scenarios, difference }) => scenarios.includes(scenario.id) && !difference);
-  const figure = figures.find(({ first }) => `ch${first}`.startsWith(`${listedIn}-`));
-  return figure === undefined ? '' : `Fig. ${figure.first}`;
+/** Names the figure that the run reproduces, unless it belongs to another chapter's path. */
+function figureText({ scenario, listedIn }: ScenarioItem, edition: Edition): string {
+  const figure = reproducedFigureOf(scenario.id);
+  if (figure === undefined) return '';
+  const { first, second } = figure;
+  const chapter = chapterNumbered(Number.parseInt(first ?? second, 10), first === undefined ? 'second' : 'first');
+  return listedIn === `ch${chapter}` ? `Fig. ${figureNumberOf(figure, edition)}` : '';
 }
 
 function markOf(progress: Progress, scenario: string): Mark {

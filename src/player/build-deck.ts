@@ -1,13 +1,15 @@
 /** Builds the deck of a chapter, or of files and folders. */
+import { editionOf } from '../base/edition';
+import { movedToText, pathSectionOf, sectionTitle } from '../notes/book/path-sections';
 import { slugOf } from '../notes/markdown/anchors';
-import { CHAPTERS } from '../notes/course/chapters';
+import { CHAPTERS, chapterName } from '../notes/course/chapters';
 import { currentAnchor } from '../notes/course/moved-anchors';
 import { inlineText } from '../notes/markdown/inline';
 import { readPage } from '../notes/markdown/pages';
-import { sectionTitleOf } from '../notes/course/contents';
 import { pathOf } from '../notes/course/paths';
 import { isEditorExercise, leadOf, ownFaults } from '../rpc/note-section';
 import { FAULT_SECTIONS } from '../why/run-sections';
+import { deckInEdition } from './edition';
 import type { AddedDiagram } from './illustration/added-diagrams';
 import { blocksHtml } from './html/blocks-html';
 import type { ChapterSection, Deck, Page, Run } from './deck';
@@ -121,6 +123,7 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
     title,
     start: cursorLine === undefined ? undefined : await startAnchorOf(environment, inputs[0]!, cursorLine),
     subtitle,
+    inSecondEdition: namesInSecondEdition(input),
     pages: withSectionTitles(pages, input),
     formerPages,
     elsewhere: isSingle ? undefined : omittedNotes,
@@ -128,12 +131,29 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
     sections: await sectionsOf([...pages, ...formerPages.map(({ page }) => page)], environment),
   };
   const errors = pages.length === 0 ? [emptiness] : list.errors;
-  return { deck, errors, omissions, warnings: [...omissions, ...warnings], sources: list.sources };
+  return {
+    deck: deckInEdition(deck, editionOf(environment.edition)),
+    errors,
+    omissions,
+    warnings: [...omissions, ...warnings],
+    sources: list.sources,
+  };
 }
 
 function withSectionTitles(pages: readonly Page[], input: DeckInput): readonly Page[] {
   if (!('chapter' in input)) return pages;
-  return pages.map((page) => ({ ...page, section: sectionTitleOf(input.chapter, page.id) }));
+  return pages.map((page) => {
+    const section = pathSectionOf(input.chapter, page.id);
+    if (section === undefined) return page;
+    const names = { section: sectionTitle(section, 'second'), movedTo: movedToText(section, 'second') };
+    return { ...page, section: section.title, inSecondEdition: { ...page.inSecondEdition, ...names } };
+  });
+}
+
+function namesInSecondEdition(input: DeckInput): Deck['inSecondEdition'] {
+  if (!('chapter' in input)) return undefined;
+  const [subtitle, title] = chapterName(input.chapter, 'second');
+  return { title, subtitle };
 }
 
 function withNotesChapter(files: readonly DeckFile[], input: DeckInput): readonly DeckFile[] {

@@ -20,6 +20,10 @@ export type Html = string;
 export interface Deck {
   readonly title: string;
   readonly subtitle: string;
+  /** The names of a chapter in the second edition; see `deckInEdition`. */
+  readonly inSecondEdition?: Pick<Deck, 'title' | 'subtitle'> | undefined;
+  /** Identifies the reader's progress. Default: `title`. */
+  readonly progressTitle?: string;
   /** The anchor of the heading at which *Present* starts. */
   readonly start?: string | undefined;
   readonly pages: readonly Page[];
@@ -59,6 +63,9 @@ export interface Page {
   readonly section?: string | undefined;
   /** The book's figure and the experiment on a real system. */
   readonly details?: Html;
+  /** The chapter that has the lesson's section, if the reader's edition has moved it: “chapter 8”. */
+  readonly movedTo?: string | undefined;
+  readonly inSecondEdition?: Pick<Page, 'section' | 'details' | 'movedTo'> | undefined;
   /** Sentences about what the page omits. */
   readonly omissions: readonly string[];
   /** The page continues the text of an earlier page, so the contents omit it. */

@@ -1,4 +1,5 @@
 /** What the command line and the extension supply to an export. An address is a path or a URI, as the host chooses. */
+import type { Edition } from '../base/edition';
 import type { Gallery } from '../notes/course/gallery';
 import type { ReaderNote } from '../notes/user/notes-file';
 import type { PinnedNote } from '../rpc/messages';
@@ -63,6 +64,8 @@ export interface Workspace {
 /** A method that cannot read its file rejects with a `PageError`. */
 export interface Environment {
   readonly gallery: Gallery;
+  /** The reader's edition of the book. Default: the first. */
+  readonly edition?: Edition;
   /** Returns the address of a bundled file. `path` starts with `media/`. */
   bundled(path: string): string;
   /** Resolves the path of a link in the file `from`. */

@@ -1,4 +1,5 @@
 /** A lesson as a view receives it. Its texts can have the markup of `inlineSpans`. */
+import type { ByEdition } from '../base/edition';
 
 export interface LessonEnding {
   readonly rule: string;
@@ -17,6 +18,6 @@ export interface LessonText {
 }
 
 export interface ShownLesson extends LessonText {
-  /** The number of the figure in the book's first edition that the run reproduces, such as `7-8`. */
-  readonly figure?: string | undefined;
+  /** The number of the book's figure that the run reproduces, such as `7-8`. */
+  readonly figure?: ByEdition<string> | undefined;
 }

@@ -5,6 +5,7 @@
  * buffers; message bodies and states are sent only on request. Runs are numbered, and responses for an older run are
  * dropped.
  */
+import type { ByEdition, Edition } from '../base/edition';
 import type { Problem } from '../base/problem';
 import type { Likeness } from '../diagram/structure/equal-nodes';
 import type { Change } from '../trace/compare/compare';
@@ -154,7 +155,7 @@ export interface DocumentInfo {
   /** A short description, shown at the first step. */
   readonly about?: string;
   /** Names the book's figure for this run, and how the run differs from it. */
-  readonly bookFigure?: string;
+  readonly bookFigure?: ByEdition<string>;
   /** The last line of the summary, if this run was repeated on a real system: “Same outcome on PostgreSQL 15.” */
   readonly sameOutcome?: string;
   readonly covers: readonly string[];
@@ -553,6 +554,7 @@ export interface ViewSettings {
   readonly minimap: boolean;
   /** The events shown when a scenario opens: only its story, or all of them. */
   readonly show: 'story' | 'everything' | 'sequence';
+  readonly edition?: Edition;
 }
 
 /** The clock modes, in menu order. */

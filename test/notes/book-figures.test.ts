@@ -1,9 +1,10 @@
 // @module-tag slow
 /** The number of a figure or a chapter leads to its scenarios, in both editions. */
 import { expect, test } from 'vitest';
+import { EDITIONS } from '../../src/base/edition';
 import { MODELS } from '../../src/models/registry';
 import { runKey } from '../../src/notes/book/figure-line';
-import { BOOK_FIGURES, EDITIONS } from '../../src/notes/book/figures';
+import { BOOK_FIGURES, figureNumberOf, reproducedFigureOf } from '../../src/notes/book/figures';
 import { lookUpInBook, missingTexts } from '../../src/notes/book/look-up';
 import { createLinkReader } from '../../src/notes/matching/document-links';
 import { pathOf } from '../../src/notes/course/paths';
@@ -117,4 +118,9 @@ test('the list of runs with a figure is current', () => {
   const runs = Object.fromEntries(mappedIds.map((id) => [runKey(scenarioOf(id)), id]));
   expect(Object.values(runs)).toHaveLength(mappedIds.length);
   expectGenerated('src/notes/book/figure-runs.json', () => `${JSON.stringify(runs, null, 2)}\n`);
+});
+
+test('a figure that the first edition lacks names the second', () => {
+  const figure = reproducedFigureOf('lease-write-delayed')!;
+  expect(EDITIONS.map((edition) => figureNumberOf(figure, edition))).toEqual(['9-5 (2nd ed.)', '9-5']);
 });

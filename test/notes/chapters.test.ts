@@ -5,7 +5,7 @@ import type { GalleryNote, GalleryScenario } from '../../src/notes/course/galler
 describe('chapter tree', () => {
   test('has chapter names that fit the side bar at its default width', () => {
     const chapters = chaptersOf({ scenarios: [...CHAPTERS.keys()].map((id) => scenario(id, id)), notes: [] });
-    expect(chapters.map(numberedName)).toEqual([
+    expect(chapters.map(({ id }) => numberedName(id, 'first'))).toEqual([
       '1–4. Foundations',
       '5. Replication',
       '6. Partitioning',

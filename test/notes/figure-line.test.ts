@@ -14,8 +14,11 @@ function scenarioOf(id: string): Scenario {
 }
 
 test('a summary names the figure and the difference, unless the run is changed', () => {
-  expect(bookFigureLine(scenarioOf('lease-pause'))).toBe('Compare with figure 8-4 in the book (second edition: 9-4).');
-  expect(bookFigureLine(scenarioOf('answer-before-question'))).toMatch(/5-5.*instead of partitions/);
+  expect(bookFigureLine(scenarioOf('lease-pause'))).toEqual({
+    first: 'Compare with figure 8-4 in the book (second edition: 9-4).',
+    second: 'Compare with figure 9-4 in the book (first edition: 8-4).',
+  });
+  expect(bookFigureLine(scenarioOf('answer-before-question'))?.first).toMatch(/5-5.*instead of partitions/);
   expect(bookFigureLine(override(scenarioOf('lease-pause'), { seed: '99' }).scenario!)).toBeUndefined();
   expect(bookFigureLine(scenarioOf('request-lost'))).toBeUndefined();
 });

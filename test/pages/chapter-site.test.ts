@@ -266,6 +266,33 @@ test('the step that mentions the other runs shows them, and the messages on requ
   expect(await picture()).toContain('Charge');
 });
 
+test('the edition of the index applies to each chapter, and keeps the progress', async () => {
+  const page = await openIndex(DEVICES.laptop);
+  await page.goto(`${siteUrl}ch6.html#machines-shared-memory/end`);
+  await page.locator('.lesson-ending').waitFor();
+  await page.getByRole('link', { name: /^Contents/ }).click();
+  await page.getByRole('link', { name: 'first edition' }).click();
+  await page.getByRole('radio', { name: 'Second edition' }).check();
+  await page.getByRole('link', { name: /^Chapter 10 .*Two-phase commit \(chapter 8\)/ }).waitFor();
+  await page.getByRole('link', { name: /^Chapter 7 / }).click();
+  await page.getByRole('heading', { name: 'Sharding', exact: true }).waitFor();
+  await page.getByText('Chapter 7, second edition').waitFor();
+  await page
+    .getByRole('link', { name: /In the book: chapter 2/ })
+    .first()
+    .waitFor();
+  await page.getByRole('button', { name: 'Start over' }).waitFor();
+
+  await page.goto(`${siteUrl}ch5.html#read-repair/end`);
+  await expect
+    .poll(() => page.locator('#player').textContent())
+    .toContain('figure 6-12 in the book (first edition: 5-10)');
+  await page.goto(`${siteUrl}ch5.html#summary`);
+  await page.getByRole('link', { name: 'Next: Sharding' }).waitFor();
+  await page.goto(siteUrl);
+  await page.getByRole('radio', { name: 'Second edition', checked: true }).waitFor();
+});
+
 describe.each(Object.entries(DEVICES))('on a %s', (_, device: BrowserContextOptions) => {
   const activate = (control: Locator): Promise<void> => (device.hasTouch ? control.tap() : control.click());
 

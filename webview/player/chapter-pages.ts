@@ -18,7 +18,7 @@ interface MissedOnPage extends MissedQuestion {
 export const LEGEND_TITLE = 'How to read the diagrams';
 
 /** The site adds these links to the head of a chapter. An exported file has none. */
-function siteLink(relation: 'index' | 'next'): HTMLLinkElement | null {
+export function siteLink(relation: 'index' | 'next'): HTMLLinkElement | null {
   return document.querySelector<HTMLLinkElement>(`link[rel=${relation}]`);
 }
 

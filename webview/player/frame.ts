@@ -10,6 +10,7 @@ import { addedSwitch } from './added-pages';
 import { announcementTemplate } from './announcement';
 import { LEGEND_TITLE, indexLink, legendTemplate, summaryTemplate } from './chapter-pages';
 import { pictureSwitch } from './main-picture';
+import { editionLink } from './site-edition';
 import { notesLabel } from './slider-marks';
 import { outcomeTemplate } from './offers';
 import { pairTemplate } from './pair';
@@ -44,7 +45,7 @@ function contentsTemplate(player: Player, progress: PlayerProgress): TemplateRes
   const { title, subtitle, pages, isChapter } = player.deck;
   const chapterLinks = html`<a href="#legend">${LEGEND_TITLE}</a><a href="#summary">${SUMMARY_TITLE}</a>${indexLink()}`;
   return html`<main class="p-contents">
-    <div class="p-top"><p class="p-kicker">${subtitle}</p>${isChapter ? html`<p class="p-site">${chapterLinks}</p>` : nothing}</div>
+    <div class="p-top"><p class="p-kicker">${subtitle}${editionLink()}</p>${isChapter ? html`<p class="p-site">${chapterLinks}</p>` : nothing}</div>
     <div class="p-title"><h1>${title}</h1>${addedSwitch(player)}${progress.isEmpty ? nothing : startOverButton(progress)}</div>
     ${isChapter ? html`<p class="p-lead">Step through each scenario, and predict what happens next.</p>` : nothing}
     <nav aria-label="Contents"><ol>
@@ -52,7 +53,7 @@ function contentsTemplate(player: Player, progress: PlayerProgress): TemplateRes
         page.isContinued || player.isSkipped(page)
           ? nothing
           : html`<li class=${page.isNested ? 'p-nested' : ''}><a href="#${page.id}/${player.opensComplete(page) ? 'end' : 1}"
-              data-number=${k + 1}>${finishedMark(progress, page)}${titleTemplate(player, page)}${sourceTemplate(page)}${notesTemplate(page)}</a></li>`,
+              data-number=${k + 1}>${finishedMark(progress, page)}${titleTemplate(player, page)}${sourceTemplate(page)}${movedTemplate(page)}${notesTemplate(page)}</a></li>`,
       )}
     </ol></nav>
     ${elsewhereTemplate(player)}
@@ -74,6 +75,10 @@ function titleTemplate(player: Player, page: Page): TemplateResult {
 function sourceTemplate(page: Page): TemplateResult | typeof nothing {
   const line = sourceLineOf(page);
   return line === '' ? nothing : html` <small class="p-source">${line}</small>`;
+}
+
+function movedTemplate({ movedTo }: Page): TemplateResult | typeof nothing {
+  return movedTo === undefined ? nothing : html` <small class="p-source">In the book: ${movedTo}</small>`;
 }
 
 function notesTemplate({ bylines = [] }: Page): TemplateResult | typeof nothing {

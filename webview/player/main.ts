@@ -10,6 +10,7 @@ import { holdFrameInPlace } from './hold-frame';
 import { connectToHost } from './host';
 import { listenToKeys, listenToPointer } from './input';
 import { drawMainPicture } from './main-picture';
+import { applySiteEdition } from './site-edition';
 import { attachSliderMarks } from './slider-marks';
 import { drawPair } from './pair';
 import { Player } from './player';
@@ -80,6 +81,7 @@ function nextNameOf(player: Player): string | undefined {
 
 document.documentElement.classList.add('p-live');
 loadDeck()
+  .then(applySiteEdition)
   .then(start)
   .catch((error: unknown) => {
     document.documentElement.classList.remove('p-live');

@@ -23,7 +23,7 @@ export function restoreProgress(player: Player): PlayerProgress {
   const pages = [...deck.pages, ...(deck.formerPages ?? []).map(({ page }) => page)];
   // The title identifies a deck, so that a new export or a moved file keeps its progress.
   const keyOf = (page: Page, item: string): string =>
-    `faultline.progress ${JSON.stringify([deck.title, page.id, item])}`;
+    `faultline.progress ${JSON.stringify([deck.progressTitle ?? deck.title, page.id, item])}`;
   // A page can have the id of a heading, below which a later export has another lesson.
   const finishedKey = (page: Page): string => keyOf(page, `finished ${page.lesson?.name ?? ''}`);
   const questions = pages.flatMap((page) =>

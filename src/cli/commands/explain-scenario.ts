@@ -119,7 +119,7 @@ async function explainRun(run: Explained, hasCodeError: boolean, onDiagnosis: On
   const report: WhyReport = hasVerdict ? await reportInStages(run, onDiagnosis) : { safeguards: [] };
   const others = violations.filter((event) => event !== report.violation?.event);
   const isUnsearched = hasVerdict && report.violation === undefined && needsSearch(scenario);
-  const bookFigure = bookFigureLine(scenario);
+  const bookFigure = bookFigureLine(scenario)?.first;
   const sameOutcome = sameOutcomeOf(scenario);
   return {
     json: () => ({

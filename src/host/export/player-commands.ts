@@ -1,7 +1,7 @@
 /** *Present* and *Export as Web Page…*: the player of a chapter, a diagram, a Markdown file or a folder. */
 import { CancellationError, ProgressLocation, Uri, ViewColumn, commands, env, window, workspace } from 'vscode';
 import { countText } from '../../base/count';
-import { CHAPTERS } from '../../notes/course/chapters';
+import { CHAPTERS, chapterName } from '../../notes/course/chapters';
 import { runName } from '../../notes/user/run-name';
 import { buildDeck } from '../../player/build-deck';
 import type { BuiltDeck, DeckInput } from '../../player/build-deck';
@@ -14,6 +14,7 @@ import { orphanWarnings } from '../documents/notes-files';
 import { studyKind } from '../documents/study-files';
 import type { Host } from '../host';
 import { saveFolder, unusedFile } from '../save-location';
+import { bookEdition } from '../settings';
 import { canOpenExternally } from '../uris';
 import { writeVerified } from '../write-file';
 import { withChosenChapter } from './choose-chapter';
@@ -137,7 +138,10 @@ async function inputOf(host: Host, argument: unknown, selected: unknown): Promis
   if (files.length > 1) return { files: files.map(String), title: nameOf(Uri.joinPath(files[0]!, '..')) };
   const file = argument instanceof Uri ? argument : row.uri instanceof Uri ? row.uri : await presentableFile(host);
   if (file !== undefined) return { files: [file.toString()] };
-  const chapters = [...CHAPTERS].map(([id, [label, description]]) => ({ id, label, description }));
+  const chapters = [...CHAPTERS.keys()].map((id) => {
+    const [label, description] = chapterName(id, bookEdition());
+    return { id, label, description };
+  });
   const chosen = await window.showQuickPick(chapters, { placeHolder: 'Select a chapter' });
   return chosen && { chapter: chosen.id };
 }

@@ -26,6 +26,7 @@ import { exists, isFolder, encodingWarningOf, latestTextOf } from '../files';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';
 import { isStudyNotes, studyPath } from '../documents/study-files';
+import { bookEdition } from '../settings';
 import { resultOf } from '../slices';
 import { pathInside } from '../uris';
 import type { LiveRun } from '../view/feed';
@@ -41,6 +42,7 @@ export async function playerEnvironment(
 ): Promise<Environment & DocumentHost> {
   const full: Environment & DocumentHost = {
     gallery: await host.gallery(),
+    edition: bookEdition(),
     bundled: (path) => uriOf({ path }).toString(),
     linked(path, from) {
       const uri = linkedFile(path, Uri.parse(from));

@@ -1,7 +1,7 @@
 /** “Solve a Puzzle…” and “Copy and Change”: copy a puzzle into the workspace, with its starter or with its solution. */
 import { QuickPickItemKind, Uri, window } from 'vscode';
 import type { QuickPickItem } from 'vscode';
-import { CHAPTERS } from '../../notes/course/chapters';
+import { chapterLabel } from '../../notes/course/chapters';
 import { PUZZLES, puzzleFolder } from '../../puzzles/catalogue';
 import type { Puzzle } from '../../puzzles/catalogue';
 import type { Host } from '../host';
@@ -10,6 +10,7 @@ import { createProject, readBundledText } from '../code/project-files';
 import { SOLUTION_SCHEME } from '../code/project-names';
 import { copySample, SAMPLES } from '../code/samples';
 import type { Sample } from '../code/samples';
+import { bookEdition } from '../settings';
 import type { View } from '../view/views';
 import { chooseAnswerFolder } from './answer-folder';
 import { progressKey, puzzleStateText } from './puzzle-progress';
@@ -83,7 +84,7 @@ async function pick<S extends Sample>(
   if (named !== undefined) return named;
   const chapters = [...new Set(PUZZLES.map(({ chapter }) => chapter))];
   const items = chapters.flatMap((chapter): Item[] => [
-    { label: CHAPTERS.get(chapter)?.join(' · ') ?? chapter, kind: QuickPickItemKind.Separator },
+    { label: chapterLabel(chapter, bookEdition()), kind: QuickPickItemKind.Separator },
     ...PUZZLES.filter((puzzle) => puzzle.chapter === chapter).map((puzzle) => ({
       label: puzzle.title,
       description: puzzleStateText(host.progress.now, puzzle),

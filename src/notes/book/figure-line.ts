@@ -1,4 +1,6 @@
 /** The line of a summary that names the book's figure for a run. */
+import { byEdition } from '../../base/edition';
+import type { ByEdition, Edition } from '../../base/edition';
 import { setupHash } from '../../scenario/same-outcome';
 import type { Scenario } from '../../scenario/scenario';
 import { currentIdOf } from '../course/successors';
@@ -10,13 +12,12 @@ import type { BookFigure } from './figures';
 const FIGURE_RUNS: { readonly [key: string]: string } = figureRuns;
 
 /** The lookup is by the input of the run, so a copy has the line, and a changed run does not. */
-export function bookFigureLine(scenario: Scenario): string | undefined {
+export function bookFigureLine(scenario: Scenario): ByEdition<string> | undefined {
   if (scenario.world.model.sources !== undefined) return undefined;
   const id = FIGURE_RUNS[runKey(scenario)];
   if (id === undefined) return undefined;
-  return BOOK_FIGURES.filter(({ scenarios }) => scenarios.includes(currentIdOf(id)))
-    .map(comparison)
-    .join(' ');
+  const figures = BOOK_FIGURES.filter(({ scenarios }) => scenarios.includes(currentIdOf(id)));
+  return byEdition((edition) => figures.map((figure) => comparison(figure, edition)).join(' '));
 }
 
 /** A comparison of several runs is another picture than its first run alone. */
@@ -24,8 +25,12 @@ export function runKey({ world, compare }: Scenario): string {
   return setupHash(world) + (compare === undefined ? '' : ' compared');
 }
 
-function comparison({ first, second, difference = '' }: BookFigure): string {
-  const figure =
-    first === undefined ? `${second} in the book’s second edition` : `${first} in the book (second edition: ${second})`;
-  return `Compare with figure ${figure}. ${difference}`.trimEnd();
+function comparison(figure: BookFigure, edition: Edition): string {
+  return `Compare with figure ${referenceTo(figure, edition)}. ${figure.difference ?? ''}`.trimEnd();
+}
+
+function referenceTo({ first, second }: BookFigure, edition: Edition): string {
+  if (first === undefined) return `${second} in the book’s second edition`;
+  if (edition === 'first') return `${first} in the book (second edition: ${second})`;
+  return `${second} in the book (first edition: ${first})`;
 }

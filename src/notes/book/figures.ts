@@ -2,10 +2,8 @@
  * The figures of “Designing Data-Intensive Applications” and their scenarios. The numbers of the second edition were not
  * checked against a printed copy. After a change, `npm run golden` updates figure-runs.json.
  */
+import type { Edition } from '../../base/edition';
 import { currentIdOf } from '../course/successors';
-
-export const EDITIONS = ['first', 'second'] as const;
-export type Edition = (typeof EDITIONS)[number];
 
 export interface BookFigure {
   /** The number in the first edition, if it has this figure. */
@@ -202,3 +200,13 @@ export const BOOK_FIGURES: readonly BookFigure[] = FIGURES.map((figure) => ({
   ...figure,
   scenarios: figure.scenarios.map(currentIdOf),
 }));
+
+/** Returns the figure with the same roles, order and outcome as a bundled scenario. */
+export function reproducedFigureOf(scenario: string): BookFigure | undefined {
+  return BOOK_FIGURES.find(({ scenarios, difference }) => scenarios.includes(scenario) && !difference);
+}
+
+/** A figure that the reader's edition lacks names its own: “9-5 (2nd ed.)”. */
+export function figureNumberOf(figure: BookFigure, edition: Edition): string {
+  return figure[edition] ?? `${figure.second} (2nd ed.)`;
+}

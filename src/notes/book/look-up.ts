@@ -1,10 +1,11 @@
 /** Resolves the number of a figure or a chapter to scenarios, in each edition of the book. */
+import { preferring } from '../../base/edition';
+import type { Edition } from '../../base/edition';
 import type { Gallery, GalleryScenario } from '../course/gallery';
 import { chapterNumbered, pathFoldersOf } from '../matching/book-chapters';
 import { readChapterTitle } from '../matching/chapter-titles';
 import { pathOf } from '../course/paths';
 import { BOOK_FIGURES } from './figures';
-import type { Edition } from './figures';
 import { editionsIn, figuresInQuery } from './numbers';
 
 /** One meaning of a number. */
@@ -17,13 +18,13 @@ export interface BookMatch {
 }
 
 /** Returns nothing if the query has no such number. Figures take precedence over chapters. */
-export function lookUpInBook(gallery: Gallery, query: string): BookMatch[] {
-  const figures = lookUpFigures(gallery, query);
-  return figures.length > 0 ? figures : lookUpChapters(gallery, query);
+export function lookUpInBook(gallery: Gallery, query: string, preferred: Edition = 'first'): BookMatch[] {
+  const figures = lookUpFigures(gallery, query, preferred);
+  return figures.length > 0 ? figures : lookUpChapters(gallery, query, preferred);
 }
 
-export function lookUpFigures(gallery: Gallery, query: string): BookMatch[] {
-  return figureMatches(gallery, figuresInQuery(query), editionsIn(query));
+export function lookUpFigures(gallery: Gallery, query: string, preferred: Edition = 'first'): BookMatch[] {
+  return figureMatches(gallery, figuresInQuery(query), preferring(preferred, editionsIn(query)));
 }
 
 export function figureMatches(gallery: Gallery, numbers: readonly string[], editions: readonly Edition[]): BookMatch[] {
@@ -54,10 +55,10 @@ export function bookLabelOf(matches: readonly BookMatch[], scenario: GalleryScen
 }
 
 /** A chapter's title and an id such as `ch8` have one meaning, so they get no match for each edition. */
-function lookUpChapters(gallery: Gallery, query: string): BookMatch[] {
+function lookUpChapters(gallery: Gallery, query: string, preferred: Edition): BookMatch[] {
   const { numbers, whole } = readChapterTitle(query);
   if (whole !== undefined || gallery.scenarios.some(({ chapter }) => chapter === query.trim())) return [];
-  return editionsIn(query).flatMap((edition) =>
+  return preferring(preferred, editionsIn(query)).flatMap((edition) =>
     numbers.flatMap((number) =>
       pathFoldersOf([chapterNumbered(number, edition)]).map((folder) => ({
         label: `Chapter ${number}, ${edition} edition`,

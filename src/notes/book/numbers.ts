@@ -1,6 +1,6 @@
 /** Finds the numbers of figures, and the edition, in English and Russian text. */
-import { EDITIONS } from './figures';
-import type { Edition } from './figures';
+import { EDITIONS } from '../../base/edition';
+import type { Edition } from '../../base/edition';
 
 export interface FigureMention {
   /** Normalized, as `8-4`. */

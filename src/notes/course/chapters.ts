@@ -2,6 +2,7 @@
  * Display order of bundled content: chapters in book order, their notes in the order of the study notes' rows, the
  * scenarios that each note references, and finally the unreferenced scenarios.
  */
+import type { Edition } from '../../base/edition';
 import type { Gallery, GalleryNote, GalleryScenario } from './gallery';
 
 export interface Chapter {
@@ -17,8 +18,10 @@ export interface Page {
   readonly scenarios: readonly GalleryScenario[];
 }
 
-/** Maps a chapter's folder to its number and name, in book order. */
-export const CHAPTERS: ReadonlyMap<string, readonly [title: string, topic: string]> = new Map([
+type ChapterName = readonly [title: string, topic: string];
+
+/** Maps a chapter's folder to its number and name in the first edition, in book order. */
+export const CHAPTERS: ReadonlyMap<string, ChapterName> = new Map([
   ['ch1-4', ['Chapters 1–4', 'Foundations']],
   ['ch5', ['Chapter 5', 'Replication']],
   ['ch6', ['Chapter 6', 'Partitioning']],
@@ -27,26 +30,31 @@ export const CHAPTERS: ReadonlyMap<string, readonly [title: string, topic: strin
   ['ch9', ['Chapter 9', 'Consistency and Consensus']],
 ]);
 
-/** The numbers of the same chapters in the second edition. */
-const SECOND_EDITION: { readonly [id: string]: string } = {
-  'ch1-4': '1–5',
-  ch5: '6',
-  ch6: '7',
-  ch7: '8',
-  ch8: '9',
-  ch9: '10',
-};
+const SECOND_EDITION: ReadonlyMap<string, ChapterName> = new Map([
+  ['ch1-4', ['Chapters 1–5', 'Foundations']],
+  ['ch5', ['Chapter 6', 'Replication']],
+  ['ch6', ['Chapter 7', 'Sharding']],
+  ['ch7', ['Chapter 8', 'Transactions']],
+  ['ch8', ['Chapter 9', 'The Trouble with Distributed Systems']],
+  ['ch9', ['Chapter 10', 'Consistency and Consensus']],
+]);
 
-/** Example: “Chapter 8 (2nd ed. 9)”. */
-export function titleInBothEditions({ id, title }: Chapter): string {
-  return Object.hasOwn(SECOND_EDITION, id) ? `${title} (2nd ed. ${SECOND_EDITION[id]})` : title;
+/** A folder that is no chapter of the book has its id as the title, and no topic. */
+export function chapterName(id: string, edition: Edition): ChapterName {
+  return (edition === 'first' ? CHAPTERS : SECOND_EDITION).get(id) ?? [id, ''];
+}
+
+/** Example: “Chapter 5 · Replication”. */
+export function chapterLabel(id: string, edition: Edition): string {
+  return chapterName(id, edition).filter(Boolean).join(' · ');
 }
 
 /** Short forms of the names that the side bar would truncate at its default width. */
 const SHORT_TOPICS: ReadonlyMap<string, string> = new Map([['ch8', 'Distributed Systems']]);
 
-/** Example: “5. Replication”. The name identifies a chapter in both editions. */
-export function numberedName({ id, title, topic }: Chapter): string {
+/** Example: “5. Replication”. */
+export function numberedName(id: string, edition: Edition): string {
+  const [title, topic] = chapterName(id, edition);
   return topic === '' ? title : `${title.replace(/^Chapters? /, '')}. ${SHORT_TOPICS.get(id) ?? topic}`;
 }
 
@@ -72,7 +80,7 @@ function chapter(id: string, all: readonly GalleryScenario[], notes: readonly Ga
       return { note, scenarios };
     });
   const rest = all.filter((scenario) => scenario.chapter === id && !listed.has(scenario));
-  const [title, topic] = CHAPTERS.get(id) ?? [id, ''];
+  const [title, topic] = chapterName(id, 'first');
   return { id, title, topic, pages, rest };
 }
 

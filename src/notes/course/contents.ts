@@ -19,8 +19,3 @@ export const QUESTION_REVISIONS: Readonly<Record<string, number>> = revisions;
 export function shortNameOf(scenario: string): string | undefined {
   return [...CONTENTS.values()].flat().find(({ names }) => Object.hasOwn(names, scenario))?.names[scenario];
 }
-
-/** Returns the title of the section that has a lesson on a chapter's path. */
-export function sectionTitleOf(chapter: string, scenario: string): string | undefined {
-  return CONTENTS.get(chapter)?.find(({ names }) => Object.hasOwn(names, scenario))?.title;
-}

@@ -1,5 +1,5 @@
 /** Maps the chapters of the book to the folders of their scenarios. A chapter is its number in the first edition. */
-import type { Edition } from '../book/figures';
+import type { Edition } from '../../base/edition';
 
 /** The folder with the scenarios of each chapter. Chapters 2 and 3 have none. */
 const FOLDERS: { readonly [chapter: number]: string } = {

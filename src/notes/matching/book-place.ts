@@ -1,11 +1,11 @@
 /**
  * Decides which chapter and edition a part of the study notes is about. The editions number their chapters differently,
  * so a chapter's name takes precedence over its number, and a name with a number shows the edition. A number alone
- * follows the edition of the file, which defaults to the first.
+ * follows the edition of the file, or else the reader's.
  */
+import { EDITIONS } from '../../base/edition';
+import type { Edition } from '../../base/edition';
 import { memoize } from '../../base/memoize';
-import { EDITIONS } from '../book/figures';
-import type { Edition } from '../book/figures';
 import { chapterNumbered } from './book-chapters';
 import { readChapterTitle, titlesInPath } from './chapter-titles';
 import type { ChapterTitle } from './chapter-titles';
@@ -15,6 +15,8 @@ export interface BookPlace {
   readonly chapters: readonly number[];
   /** Undefined if the notes don't show their edition. */
   readonly edition: Edition | undefined;
+  /** Applies to a number without a name if `edition` is undefined. */
+  readonly readerEdition: Edition;
   /** Whether a name identified the chapter, and not only a number. */
   readonly isNamed: boolean;
 }
@@ -26,7 +28,7 @@ export interface NestedTitle {
   readonly depth: number;
 }
 
-export const UNKNOWN_PLACE: BookPlace = { chapters: [], edition: undefined, isNamed: false };
+export const UNKNOWN_PLACE: BookPlace = { chapters: [], edition: undefined, readerEdition: 'first', isNamed: false };
 
 /** The file's name and two folders, which covers `06-replication/meeting-2/notes.md`. */
 const MAX_CHAPTER_NAMES = 3;
@@ -41,7 +43,12 @@ const MAX_CACHED_TITLES = 1_000;
 const cachedTitle = memoize(readChapterTitle, MAX_CACHED_TITLES);
 
 /** Returns the place of a file. `introduction` is the start of its text. */
-export function placeOfFile(path: string, headings: readonly NestedTitle[], introduction: string): BookPlace {
+export function placeOfFile(
+  path: string,
+  headings: readonly NestedTitle[],
+  introduction: string,
+  readerEdition: Edition = 'first',
+): BookPlace {
   const names = titlesInPath(path).map((name) => cachedTitle(name));
   const titles = [...names.map((title, i) => ({ title, depth: i - names.length })), ...headings];
   const edition =
@@ -49,7 +56,7 @@ export function placeOfFile(path: string, headings: readonly NestedTitle[], intr
     firstOf(names.toReversed(), (title) => title.edition) ??
     firstOf(introduction.split(/\n|(?<=[.!?])\s(?=\p{Lu})/u), editionStatedIn) ??
     firstOf(titles, (each, i) => editionSuggestedBy(each, titles[i + 1]));
-  return names.slice(-MAX_CHAPTER_NAMES).reduce(placeOfName, { ...UNKNOWN_PLACE, edition });
+  return names.slice(-MAX_CHAPTER_NAMES).reduce(placeOfName, { ...UNKNOWN_PLACE, edition, readerEdition });
 }
 
 /** Returns the place of the text under a heading, or undefined if it is not the heading of a chapter. */
@@ -58,15 +65,15 @@ export function placeOfHeading(title: ChapterTitle, enclosing: BookPlace): BookP
   if (numbers.length === 0) {
     // Inside a chapter, a heading such as “Partitioning” names a section. Only a number starts another chapter there.
     if (whole === undefined || (enclosing.chapters.length > 0 && !enclosing.chapters.includes(whole))) return undefined;
-    return { chapters: [whole], edition: title.edition ?? enclosing.edition, isNamed: true };
+    return { ...enclosing, chapters: [whole], edition: title.edition ?? enclosing.edition, isNamed: true };
   }
   const named = editionOfNames(numbers, parts) ?? title.edition ?? editionOfMention(title, enclosing);
   const edition = named ?? enclosing.edition;
-  if (numbers.length === 1 && whole !== undefined) return { chapters: [whole], edition, isNamed: true };
+  if (numbers.length === 1 && whole !== undefined) return { ...enclosing, chapters: [whole], edition, isNamed: true };
   // Under “Replication”, “Takeaways from chapter 6” is not about partitioning.
   const implied = enclosing.isNamed ? editionOfNames(numbers, enclosing.chapters) : undefined;
-  const chapters = chaptersNumbered(numbers, edition ?? implied ?? 'first');
-  return { chapters, edition, isNamed: chapters.some((chapter) => mentioned.includes(chapter)) };
+  const chapters = chaptersNumbered(numbers, edition ?? implied ?? enclosing.readerEdition);
+  return { ...enclosing, chapters, edition, isNamed: chapters.some((chapter) => mentioned.includes(chapter)) };
 }
 
 /** In a path, a leading number is a chapter's number if the name confirms it, as in `05-encoding`. */

@@ -1,5 +1,5 @@
 /** Parses what a heading or a file name says about chapters of the book, in English or Russian. */
-import type { Edition } from '../book/figures';
+import type { Edition } from '../../base/edition';
 import { editionsIn, withoutEditions } from '../book/numbers';
 import { keywordsOf, stem } from '../search/words';
 

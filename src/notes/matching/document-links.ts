@@ -1,6 +1,6 @@
 /** The topic links of a whole Markdown document. Lines are matched on demand, and only once while they are unchanged. */
-import { EDITIONS } from '../book/figures';
-import type { Edition } from '../book/figures';
+import { EDITIONS, preferring } from '../../base/edition';
+import type { Edition } from '../../base/edition';
 import { figureMatches } from '../book/look-up';
 import type { BookMatch } from '../book/look-up';
 import { editionsIn, figuresInText, withoutEditions } from '../book/numbers';
@@ -30,15 +30,15 @@ interface FigureLink {
   readonly matches: readonly BookMatch[];
 }
 
-export type LinkReader = (markdown: string, path?: string) => DocumentLinks;
+export type LinkReader = (markdown: string, path?: string, readerEdition?: Edition) => DocumentLinks;
 
 const MAX_CACHED_LINES = 20_000;
 
 export function createLinkReader(gallery: Gallery, puzzles: readonly NamedPuzzle[]): LinkReader {
   const match = createTopicMatcher(gallery, puzzles);
   const cache = new Map<string, TopicLink | undefined>();
-  return (markdown, path) => {
-    const outline = studyOutline(markdown, path);
+  return (markdown, path, readerEdition) => {
+    const outline = studyOutline(markdown, path, readerEdition);
     return {
       headings: outline.headings,
       at(number) {
@@ -70,13 +70,17 @@ function figureLink(gallery: Gallery, text: string, place: BookPlace): FigureLin
 }
 
 /** The edition of the line applies, or else that of the notes, or else the one that has the figure in this chapter. */
-function editionsOfFigure(number: string, text: string, { chapters, edition }: BookPlace): readonly Edition[] {
+function editionsOfFigure(
+  number: string,
+  text: string,
+  { chapters, edition, readerEdition }: BookPlace,
+): readonly Edition[] {
   const ofLine = editionsIn(text);
   if (ofLine.length === 1) return ofLine;
   const comparesEditions = withoutEditions(text) !== text;
   if (edition !== undefined && !comparesEditions) return [edition];
   const inChapter = EDITIONS.filter((each) => chapters.includes(chapterNumbered(Number.parseInt(number, 10), each)));
-  return inChapter.length > 0 ? inChapter : EDITIONS;
+  return inChapter.length > 0 ? inChapter : preferring(readerEdition, EDITIONS);
 }
 
 /**

@@ -2,6 +2,7 @@
  * Groups the shown lines of study notes into blocks: headings, paragraphs and list items, each with its wrapped lines
  * joined. A block can be quoted with the blocks that belong to it.
  */
+import type { Edition } from '../../base/edition';
 import type { Inline } from '../../rpc/messages';
 import { inlineText } from '../markdown/inline';
 import { titlesInPath } from './chapter-titles';
@@ -71,10 +72,10 @@ const MAX_PROSE_SHARE_OF_PLAN = 0.25;
 const MIN_PROSE_WORDS = 8;
 const MIN_SENTENCE_WORDS = 5;
 
-export function studyBlocks(markdown: string, path: string): StudyBlocks {
+export function studyBlocks(markdown: string, path: string, readerEdition?: Edition): StudyBlocks {
   const body = withBlankFrontMatter(markdown.replace(/\r\n?/g, '\n')).replace(/^\uFEFF/, '');
   const { lines, tokens, inlineOf } = shownLines(body);
-  const outline = studyOutline(outlineSource(lines), path, markdown);
+  const outline = studyOutline(outlineSource(lines), path, readerEdition, markdown);
   const outlined = lines.filter(({ line }) => (outline.depths[line] ?? 0) > 0);
   const opening = outlined[0] && outline.lineAt(outlined[0].line);
   const fileTitles = opening?.isHeading === false ? titlesInPath(path).slice(-1).filter(Boolean).map(fileTitleOf) : [];

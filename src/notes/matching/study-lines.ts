@@ -1,5 +1,6 @@
 /** Reads the lines of a user's study notes: which of them may name a topic, and under which headings and bullets. */
 import { fencedLineFlags, mayHaveFence } from '../../base/code-fences';
+import type { Edition } from '../../base/edition';
 import { memoize } from '../../base/memoize';
 import { withoutFigures } from '../book/numbers';
 import { UNKNOWN_PLACE, placeOfFile, placeOfHeading } from './book-place';
@@ -58,7 +59,7 @@ const cachedTitle = memoize((line: string) => readChapterTitle(cachedText(line))
  * Finds the structure in one pass, without a Markdown parser, because it runs on every edit. If `markdown` is an extract,
  * `original` is the whole file, whose front matter may state the edition.
  */
-export function studyOutline(markdown: string, path = '', original = markdown): StudyOutline {
+export function studyOutline(markdown: string, path = '', readerEdition?: Edition, original = markdown): StudyOutline {
   const lines = markdown.split(/\r\n|[\r\n]/, MAX_LINES);
   const depths = new Int32Array(lines.length);
   const parentOf = new Int32Array(lines.length);
@@ -77,7 +78,7 @@ export function studyOutline(markdown: string, path = '', original = markdown): 
   const titles = headings
     .slice(0, MAX_EDITION_HEADINGS)
     .map((at) => ({ title: cachedTitle(sourceAt(at)), depth: depths[at]! }));
-  const filePlace = placeOfFile(path, titles, original.slice(0, INTRODUCTION_CHARS));
+  const filePlace = placeOfFile(path, titles, original.slice(0, INTRODUCTION_CHARS), readerEdition);
   const read = new Map<number, StudyLine>();
   return {
     headings,
@@ -107,9 +108,9 @@ export function studyOutline(markdown: string, path = '', original = markdown): 
 }
 
 /** Reads a search query as a heading on its own. */
-export function queryLine(query: string): StudyLine {
+export function queryLine(query: string, readerEdition: Edition = 'first'): StudyLine {
   const text = query.slice(0, MAX_LINE_CHARS);
-  const place = placeOfHeading(readChapterTitle(text), UNKNOWN_PLACE);
+  const place = placeOfHeading(readChapterTitle(text), { ...UNKNOWN_PLACE, readerEdition });
   return { text, isHeading: true, parents: [], place: place ?? UNKNOWN_PLACE, isChapterHeading: place !== undefined };
 }
 

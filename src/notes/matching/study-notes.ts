@@ -1,5 +1,5 @@
 /** Decides whether a Markdown file is study notes on the book. Other files get no links. */
-import { EDITIONS } from '../book/figures';
+import { EDITIONS } from '../../base/edition';
 import { chapterNumbered } from './book-chapters';
 import { readChapterTitle, titlesInPath } from './chapter-titles';
 

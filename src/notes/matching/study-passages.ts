@@ -1,4 +1,5 @@
 /** Finds the passages of study notes, each with the topics that it names. */
+import type { Edition } from '../../base/edition';
 import { memoize } from '../../base/memoize';
 import type { Gallery, GalleryScenario } from '../course/gallery';
 import { descriptionIn } from './description';
@@ -60,7 +61,7 @@ export interface StudyDocument {
 }
 
 /** `path` starts with the name of the workspace folder. */
-export type StudyReader = (markdown: string, path: string) => StudyDocument;
+export type StudyReader = (markdown: string, path: string, readerEdition?: Edition) => StudyDocument;
 
 const MAX_CACHED_BLOCKS = 20_000;
 const LINK = /https?:\/\/|(?<!!)\[[^[\]]*\][(\]]/;
@@ -83,8 +84,8 @@ export function createStudyReader(gallery: Gallery, puzzles: readonly NamedPuzzl
   /** An edit changes few blocks, so the mentions of the others are kept. */
   const knownMentions = new Map<string, readonly PassageMention[]>();
 
-  return (markdown, path) => {
-    const { blocks, figures, studyLineOf } = studyBlocks(markdown, path);
+  return (markdown, path, readerEdition) => {
+    const { blocks, figures, studyLineOf } = studyBlocks(markdown, path, readerEdition);
     const foldedHeading = memoize(foldedText);
     const mentionsOf = memoize((block: StudyBlock): readonly PassageMention[] => {
       const line = studyLineOf(block);

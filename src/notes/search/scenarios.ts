@@ -1,4 +1,5 @@
 /** The search for scenarios, by their topics, titles, ids, protocols, sections, glossary terms and full text. */
+import type { Edition } from '../../base/edition';
 import { lookUpInBook, missingTexts } from '../book/look-up';
 import type { BookMatch } from '../book/look-up';
 import { figuresInQuery, withoutEditions } from '../book/numbers';
@@ -34,6 +35,7 @@ const ORDER_WEIGHT = 0.05;
 export function createScenarioSearch<T = never>(
   gallery: Gallery,
   further: readonly SearchEntry<T>[] = [],
+  edition: Edition = 'first',
 ): (query: string) => (GalleryScenario | T)[] {
   const search = createSearch<GalleryScenario | T>([...further, ...scenarioEntries(gallery)], { isStrict: true });
   // Indexing all topics is slow, and only a query with a chapter or with a topic that is not shown needs them.
@@ -51,9 +53,10 @@ export function createScenarioSearch<T = never>(
 
   /** Returns the scenarios of a query that has a definite answer. */
   function listedFor(query: string): readonly GalleryScenario[] | undefined {
-    const inBook = lookUpInBook(gallery, query).flatMap(({ scenarios }) => scenarios);
+    const inBook = lookUpInBook(gallery, query, edition).flatMap(({ scenarios }) => scenarios);
     if (figuresInQuery(query).length > 0) return inBook;
-    const line = queryLine(withoutEditions(query));
+    // An id such as `ch8` has no match in the book, and keeps its meaning in each edition.
+    const line = queryLine(withoutEditions(query), inBook.length > 0 ? edition : 'first');
     const hasChapter = chaptersNumberedIn(query).length > 0;
     if (!hasChapter && matchNotShown(line) === undefined) return undefined;
     const link = (match ??= createTopicMatcher(gallery))(line);

@@ -1,4 +1,5 @@
 /** Selects the bundled scenarios that illustrate study notes, and the passage that each of them follows. */
+import type { Edition } from '../../base/edition';
 import { CONTENTS } from '../../notes/course/contents';
 import type { Gallery, GalleryScenario } from '../../notes/course/gallery';
 import { pathOf } from '../../notes/course/paths';
@@ -47,11 +48,12 @@ export function* addedDiagrams(
   gallery: Gallery,
   files: readonly StudyFile[],
   inserted: ReadonlySet<GalleryScenario>,
+  edition?: Edition,
 ): Generator<void, AddedDiagram[]> {
   const documents = new Map<StudyFile, StudyDocument>();
   const subjects: GalleryScenario[] = [];
   for (const file of files.filter(({ path }) => !isInDependency(path))) {
-    const document = studyReaderOf(gallery)(file.markdown, file.path);
+    const document = studyReaderOf(gallery)(file.markdown, file.path, edition);
     documents.set(file, document);
     subjects.push(...new Set(shownPassages(file, document.passages()).flatMap(subjectsOf)));
     yield;

@@ -34,7 +34,7 @@ export async function illustrate(environment: Environment, files: readonly DeckF
   const shownIds = runPaths.flatMap((path) => namesakeOf(gallery, path)?.id ?? []);
   const currentIds = new Set(shownIds.map(currentIdOf));
   const inserted = new Set(gallery.scenarios.filter(({ id }) => currentIds.has(currentIdOf(id))));
-  const all = await environment.complete(addedDiagrams(gallery, studyFiles, inserted));
+  const all = await environment.complete(addedDiagrams(gallery, studyFiles, inserted, environment.edition));
   const diagrams = all.slice(0, MAX_FILES - files.length);
   const omitted = countText(all.length - diagrams.length, 'added diagram');
   const omission = `Not included, because an export has at most ${MAX_FILES} files and added diagrams: the last ${omitted}.`;

@@ -32,13 +32,13 @@ export function passageNote(passage: StudyPassage): Html {
 
 /** Only study notes are quoted. In any other document, the author has laid out the slides. */
 export async function createSlideQuoter(
-  { gallery, studyPathOf }: Environment,
+  { gallery, edition, studyPathOf }: Environment,
   file: string,
   { markdown, linesOf }: Pick<MarkdownSource, 'markdown' | 'linesOf'>,
 ): Promise<SlideQuoter> {
   const path = await studyPathOf?.(file, markdown);
   if (path === undefined) return () => '';
-  const notes = studyReaderOf(gallery)(markdown, path);
+  const notes = studyReaderOf(gallery)(markdown, path, edition);
   return ({ run, leaves }) => {
     if (run?.source === undefined) return '';
     const lines = linesOf(run.source);

@@ -106,10 +106,10 @@ function* whyReportOf({ trace, draft, experiments }: LoadedRun, steps: Steps): G
   return draft && (yield* reportOf(draft.scenario, trace, steps));
 }
 
-function descriptionOf(draft: Draft | undefined): Pick<Page, 'html' | 'details'> {
+function descriptionOf(draft: Draft | undefined): Pick<Page, 'html' | 'details' | 'inSecondEdition'> {
   return {
     html: paragraphHtml((draft && introductionOf(draft.scenario)) ?? ''),
-    details: draft === undefined ? '' : detailsHtml(draft.scenario),
+    ...(draft === undefined ? { details: '' } : detailsOf(draft.scenario)),
   };
 }
 
@@ -119,8 +119,14 @@ function isFailure({ trace, draft }: LoadedRun, report: WhyReport): boolean {
   return sentence ? sentence.kind === 'failure' : report.violation !== undefined;
 }
 
-function detailsHtml(scenario: Scenario): string {
-  return [bookFigureLine(scenario), sameOutcomeOf(scenario)].map((text = '') => paragraphHtml(text)).join('');
+function detailsOf(scenario: Scenario): Pick<Page, 'details' | 'inSecondEdition'> {
+  const figure = bookFigureLine(scenario);
+  const experiment = paragraphHtml(sameOutcomeOf(scenario) ?? '');
+  if (figure === undefined) return { details: experiment };
+  return {
+    details: paragraphHtml(figure.first) + experiment,
+    inSecondEdition: { details: paragraphHtml(figure.second) + experiment },
+  };
 }
 
 /** A question about the first step of a range is asked one step earlier, so the range must include that step. */

@@ -57,7 +57,7 @@ export async function withVariants(
     files,
   );
   const included = new Set(selected.filter(({ file }) => entries.includes(file)).map(({ key }) => key));
-  return { entries, omissions, elsewhere: notesElsewhere(indexOf(workspace), included) };
+  return { entries, omissions, elsewhere: notesElsewhere(indexOf(workspace), included, environment.edition) };
 }
 
 export interface EmbeddedVariants extends Omit<DeckEntries, 'entries'> {

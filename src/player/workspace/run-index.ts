@@ -1,8 +1,9 @@
 /** The runs of a workspace with their originals, chapters and numbers of notes. Keys are those of `Workspace`. */
 import { countText } from '../../base/count';
+import type { Edition } from '../../base/edition';
 import { memoize } from '../../base/memoize';
 import { baseName } from '../../base/relative-path';
-import { CHAPTERS } from '../../notes/course/chapters';
+import { CHAPTERS, chapterName } from '../../notes/course/chapters';
 import type { Gallery } from '../../notes/course/gallery';
 import { withoutCopies } from '../../notes/user/identical-notes';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
@@ -59,14 +60,18 @@ export function indexRuns(workspace: Workspace, gallery: Gallery): RunIndex {
 }
 
 /** Example: “3 more notes are elsewhere: 2 in Chapter 8, 1 on other runs.” */
-export function notesElsewhere({ noteGroups, chapterOf }: RunIndex, included: ReadonlySet<string>): string | undefined {
+export function notesElsewhere(
+  { noteGroups, chapterOf }: RunIndex,
+  included: ReadonlySet<string>,
+  edition: Edition = 'first',
+): string | undefined {
   const sumOf = (groups: readonly NoteGroup[]): number => groups.reduce((sum, { count }) => sum + count, 0);
   const others = noteGroups.filter(({ runs }) => !runs.some((run) => included.has(run)));
   const total = sumOf(others);
   if (total === 0) return undefined;
   const places = [...CHAPTERS.keys(), ''].flatMap((chapter) => {
     const count = sumOf(others.filter(({ runs }) => chapterOf(runs[0]!) === chapter));
-    const place = chapter === '' ? 'on other runs' : `in ${CHAPTERS.get(chapter)![0]}`;
+    const place = chapter === '' ? 'on other runs' : `in ${chapterName(chapter, edition)[0]}`;
     return count === 0 ? [] : `${count} ${place}`;
   });
   return `${countText(total, 'more note')} ${total === 1 ? 'is' : 'are'} elsewhere: ${places.join(', ')}.`;

@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { createLinkReader } from '../../../src/notes/matching/document-links';
 import { pathOf } from '../../../src/notes/course/paths';
+import { studyOutline } from '../../../src/notes/matching/study-lines';
 import { bundledGallery } from '../../bundled';
 import { withBothLineEndings } from './line-endings';
 
@@ -123,4 +124,14 @@ test.each([
 ])('the figure in %j has the scenarios %j', (markdown, ids) => {
   const { matches } = readLinks(markdown).figuresAt(1)!;
   expect(matches.flatMap(({ scenarios }) => scenarios.map(({ id }) => id))).toEqual(ids);
+});
+
+test.each([
+  ['# Chapter 8', 7],
+  ['# Chapter 8: The Trouble with Distributed Systems', 8],
+  ['Notes on the first edition.\n# Chapter 8', 8],
+  ['# Chapter 5: Replication\n# Chapter 8', 8],
+])('for a reader of the second edition, %j is about chapter %i of the first', (markdown, chapter) => {
+  const { headings, lineAt } = studyOutline(markdown, 'notes.md', 'second');
+  expect(lineAt(headings.at(-1)!)!.place.chapters).toEqual([chapter]);
 });

@@ -1,6 +1,7 @@
 /** Selects and loads the chapter section of the current step. A link replaces that section until the next step. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import { EDITION_LABELS, editionOf } from '../../../src/base/edition';
 import type { NotePage, SectionAbout, SectionsAbout } from '../../../src/rpc/messages';
 import { ownFaults, sectionOfStep } from '../../../src/rpc/note-section';
 import type { SectionPlace } from '../../../src/rpc/note-section';
@@ -74,9 +75,10 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
       </div>`;
     },
     link(run) {
-      const figure = run.info.lesson?.figure;
+      const edition = editionOf(store.view.settings?.edition);
+      const figure = run.info.lesson?.figure?.[edition];
       return html`<div class="chapter-note" role="group" aria-label="Chapter note">
-        <div class="more">${expandButton()}${figure && html`<span class="book">Book: figure ${figure}</span>`}</div>
+        <div class="more">${expandButton()}${figure && html`<span class="book" title="${EDITION_LABELS[edition]}. Select your edition in Chapters.">Book: figure ${figure}</span>`}</div>
         ${isExpanded ? template(run) : nothing}
       </div>`;
     },

@@ -4,6 +4,7 @@
  */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
+import { editionOf } from '../../../src/base/edition';
 import { truncatedLine } from '../../../src/base/text';
 import { isNodeView } from '../../../src/diagram/scene/viewpoint';
 import type { PinnedNote, QuotedPassages, SectionAbout } from '../../../src/rpc/messages';
@@ -171,7 +172,7 @@ export function createFirstTab(
 
   function referenceLines({ bookFigure, sameOutcome }: Run['info']): TemplateResult {
     const openChecks = (): void => transport.send({ type: 'openLink', ...CHECKED_LESSONS_LINK });
-    return html`${bookFigure === undefined ? nothing : html`<p class="quiet">${bookFigure}</p>`}
+    return html`${bookFigure === undefined ? nothing : html`<p class="quiet">${bookFigure[editionOf(store.view.settings?.edition)]}</p>`}
       ${sameOutcome === undefined ? nothing : html`<p class="quiet">${sameOutcome} <button class="link" @click=${openChecks}>How it was checked</button></p>`}`;
   }
 

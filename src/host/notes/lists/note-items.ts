@@ -4,7 +4,7 @@ import type { Uri } from 'vscode';
 import { withByline } from '../../../base/byline';
 import { addTo } from '../../../base/collections';
 import { countText } from '../../../base/count';
-import { CHAPTERS } from '../../../notes/course/chapters';
+import { CHAPTERS, chapterLabel } from '../../../notes/course/chapters';
 import { omissionWarning } from '../../../notes/user/notes-owner';
 import { searchableNote } from '../../../notes/search/note-sections';
 import { isBundled } from '../../bundled-files';
@@ -12,6 +12,7 @@ import { allNotesFiles, isOrphaned } from '../../documents/notes-files';
 import type { NotesFile } from '../../documents/notes-files';
 import { nameOf } from '../../files';
 import type { Host } from '../../host';
+import { bookEdition } from '../../settings';
 import { studyFiles } from '../study/study-index';
 import type { StudyFile } from '../study/study-index';
 import { groupNotes } from './note-groups';
@@ -56,7 +57,7 @@ export async function noteItems(host: Host, author: AuthorFilter): Promise<NoteI
   for (const group of groups) addTo(byChapter, CHAPTERS.has(group.chapter) ? group.chapter : OTHER_RUNS, group);
   const chapters = [...byChapter].flatMap(([id, runs]) => {
     if (runs.length === 0) return [];
-    const row = new TreeItem(CHAPTERS.get(id)?.join(' · ') ?? id, TreeItemCollapsibleState.Expanded);
+    const row = new TreeItem(chapterLabel(id, bookEdition()), TreeItemCollapsibleState.Expanded);
     row.description = countText(
       runs.flatMap((run) => [run, ...run.variants]).flatMap(({ notes }) => notes).length,
       'note',

@@ -4,6 +4,7 @@ import type { TreeDataProvider } from 'vscode';
 import { notesIndex } from '../../documents/notes-index';
 import { ignoreRulesChanged } from '../../documents/private-notes';
 import type { Host } from '../../host';
+import { onDidChangeEdition } from '../../settings';
 import type { AuthorFilter, NoteItem } from './note-items';
 import type { OwnNote } from './own-notes';
 
@@ -23,6 +24,7 @@ export function registerNotesView(host: Host): Disposable {
       watching ??= Disposable.from(
         notesIndex().onChange(refresh),
         ignoreRulesChanged.on(refresh),
+        onDidChangeEdition(refresh),
         notesIndex().onMarkdownChange(refreshLater),
       );
       return (await import('./note-items')).noteItems(host, author);

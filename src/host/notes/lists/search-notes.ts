@@ -17,6 +17,7 @@ import { uriOf } from '../../gallery';
 import type { Host } from '../../host';
 import { openNoteAt } from '../../open';
 import { createSearchPick, separator } from '../../search-pick';
+import { bookEdition } from '../../settings';
 import type { OwnNote } from './own-notes';
 
 type Choice = QuickPickItem & { readonly see?: string; readonly note?: OwnNote };
@@ -50,7 +51,7 @@ export async function promptSearchNotes(host: Host, query = ''): Promise<void> {
           note,
         };
       });
-    const figures = lookUpFigures(gallery, pick.value);
+    const figures = lookUpFigures(gallery, pick.value, bookEdition());
     const bundled =
       figures.length > 0
         ? figureChoices(gallery, figures)

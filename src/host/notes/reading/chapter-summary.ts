@@ -1,7 +1,8 @@
 /** Builds a chapter's summary from the reader's progress and the notes in the workspace. */
 import { bylineOf } from '../../../base/byline';
-import { CHAPTERS } from '../../../notes/course/chapters';
-import { sectionTitleOf, shortNameOf } from '../../../notes/course/contents';
+import { pathSectionOf, sectionTitle } from '../../../notes/book/path-sections';
+import { CHAPTERS, chapterName } from '../../../notes/course/chapters';
+import { shortNameOf } from '../../../notes/course/contents';
 import { lessonTextOf } from '../../../notes/course/lessons';
 import { markdownBlocks } from '../../../notes/markdown/note-blocks';
 import { pathOf } from '../../../notes/course/paths';
@@ -10,6 +11,7 @@ import { cardHtml, noteBodyHtml } from '../../../player/html/note-html';
 import type { LessonRule, ReaderSummary, ScenarioNotes } from '../../../player/summary';
 import { scenarioIdOf } from '../../bundled-files';
 import type { Host } from '../../host';
+import { bookEdition } from '../../settings';
 import { groupNotes } from '../lists/note-groups';
 import type { RunGroup } from '../lists/note-groups';
 import { ownNotes } from '../lists/own-notes';
@@ -21,17 +23,18 @@ export async function summaryOf(host: Host, chapter: string): Promise<ReaderSumm
   const path = pathOf(gallery, chapter);
   const missed = missedQuestionsOf(gallery, now, chapter);
   const hasAnswers = missed.length > 0 || path.some(({ id }) => now.answered[predictionKey(id)] === 'right');
+  const next = chapterAfter(chapter);
   return {
     missed: hasAnswers ? missed : undefined,
     notes: (await annotatedRunsOf(host, chapter)).map(scenarioNotes),
     rules: path.map(({ id }) => ruleOf(chapter, id)),
-    next: CHAPTERS.get(chapterAfter(chapter) ?? '')?.[1],
+    next: next && chapterName(next, bookEdition())[1],
   };
 }
 
 function ruleOf(chapter: string, id: string): LessonRule {
   const { name, ending } = lessonTextOf(id)!;
-  return { id, name, section: sectionTitleOf(chapter, id), rule: ending.rule };
+  return { id, name, section: sectionTitle(pathSectionOf(chapter, id)!, bookEdition()), rule: ending.rule };
 }
 
 export function chapterAfter(chapter: string): string | undefined {

@@ -1,13 +1,16 @@
 /** The tab with a chapter's summary. It shows the player's closing page, and opens each link in the editor. */
-import { CancellationTokenSource, ViewColumn, window } from 'vscode';
+import { CancellationTokenSource, Disposable, ViewColumn, window } from 'vscode';
 import type { CancellationToken, WebviewOptions, WebviewPanel } from 'vscode';
-import { CHAPTERS } from '../../../notes/course/chapters';
+import { EDITIONS } from '../../../base/edition';
+import type { Edition } from '../../../base/edition';
+import { CHAPTERS, chapterName } from '../../../notes/course/chapters';
 import { pathOf, scenarioToContinue } from '../../../notes/course/paths';
 import { playerHtml } from '../../../player/html/document';
 import type { SummaryRequest } from '../../../player/summary';
 import { playerEnvironment } from '../../export/player-environment';
 import { openPublication } from '../../export/publication';
 import type { Host } from '../../host';
+import { bookEdition, onDidChangeEdition } from '../../settings';
 import { openOwnNote } from '../lists/own-notes';
 import { annotatedRunsOf, chapterAfter, summaryOf } from './chapter-summary';
 import { askMissedQuestions } from './missed-questions';
@@ -22,7 +25,7 @@ export async function openSummary(host: Host, chapter: string): Promise<void> {
   if (!CHAPTERS.has(chapter)) return;
   const existing = panelsOfHost.get(host)?.get(chapter);
   if (existing !== undefined) return existing.reveal();
-  const panel = window.createWebviewPanel('faultline.summary', titleOf(chapter), ViewColumn.Active, {
+  const panel = window.createWebviewPanel('faultline.summary', titleOf(chapter, bookEdition()), ViewColumn.Active, {
     ...PAGE_OPTIONS,
     // The reader returns from a scenario to the same scroll position.
     retainContextWhenHidden: true,
@@ -32,15 +35,19 @@ export async function openSummary(host: Host, chapter: string): Promise<void> {
 
 /** Fills a tab that VS Code has restored. A hidden tab is restored late, when its chapter can have another tab. */
 export async function restoreSummary(host: Host, panel: WebviewPanel): Promise<void> {
-  const chapter = [...CHAPTERS.keys()].find((each) => titleOf(each) === panel.title);
+  const chapter = [...CHAPTERS.keys()].find((each) =>
+    EDITIONS.some((edition) => titleOf(each, edition) === panel.title),
+  );
   if (chapter === undefined) return void panel.dispose();
   panelsOfHost.get(host)?.get(chapter)?.dispose();
   panel.webview.options = PAGE_OPTIONS;
   await showSummary(host, chapter, panel);
 }
 
-function titleOf(chapter: string): string {
-  return `${CHAPTERS.get(chapter)![0]}: Summary`;
+/** The title identifies a restored tab, so it must be unique across the editions. */
+function titleOf(chapter: string, edition: Edition): string {
+  const [title] = chapterName(chapter, edition);
+  return edition === 'first' ? `${title}: Summary` : `${title}: Summary (2nd ed.)`;
 }
 
 async function showSummary(host: Host, chapter: string, panel: WebviewPanel): Promise<void> {
@@ -49,6 +56,7 @@ async function showSummary(host: Host, chapter: string, panel: WebviewPanel): Pr
   const closed = new CancellationTokenSource();
   const render = async (): Promise<void> => {
     try {
+      panel.title = titleOf(chapter, bookEdition());
       if (panel.visible) panel.webview.html = await summaryHtml(host, chapter, closed.token);
     } catch (error) {
       if (!closed.token.isCancellationRequested) host.onError(error);
@@ -56,7 +64,7 @@ async function showSummary(host: Host, chapter: string, panel: WebviewPanel): Pr
   };
   let queue = Promise.resolve();
   const update = (): Promise<void> => (queue = queue.then(render));
-  const subscription = host.progress.onDidChange(update);
+  const subscription = Disposable.from(host.progress.onDidChange(update), onDidChangeEdition(update));
   panel.onDidChangeViewState(update);
   panel.onDidDispose(() => {
     closed.cancel();
@@ -68,7 +76,7 @@ async function showSummary(host: Host, chapter: string, panel: WebviewPanel): Pr
 }
 
 async function summaryHtml(host: Host, chapter: string, token: CancellationToken): Promise<string> {
-  const [subtitle, title] = CHAPTERS.get(chapter)!;
+  const [subtitle, title] = chapterName(chapter, bookEdition());
   const environment = await playerEnvironment(host, { chapter }, await openPublication(host, []), token, () => {});
   const readerSummary = await summaryOf(host, chapter);
   return playerHtml({ title, subtitle, pages: [], sections: {}, readerSummary }, environment);

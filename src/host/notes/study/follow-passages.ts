@@ -4,6 +4,7 @@ import type { QuotedPassages } from '../../../rpc/messages';
 import { notesIndex } from '../../documents/notes-index';
 import type { Host } from '../../host';
 import { openSource } from '../../open';
+import { onDidChangeEdition } from '../../settings';
 import type { View } from '../../view/views';
 import { forgetOrigin, originChanged } from './study-origins';
 
@@ -30,7 +31,11 @@ export function followPassages(host: Host, view: View): PassageFollower {
   let hasDeferredUpdate = false;
   let latestUpdate = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const subscriptions = [notesIndex().onMarkdownChange(schedule), originChanged.on(schedule)];
+  const subscriptions = [
+    notesIndex().onMarkdownChange(schedule),
+    originChanged.on(schedule),
+    onDidChangeEdition(schedule),
+  ];
 
   return {
     reset() {

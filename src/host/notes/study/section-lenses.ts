@@ -13,6 +13,7 @@ import {
   workspace,
 } from 'vscode';
 import type { CodeLens, QuickPickItem, TextDocument } from 'vscode';
+import { onDidChangeEdition } from '../../settings';
 import type { ShowSectionArgs } from './topic-links';
 import type { Gallery } from '../../../notes/course/gallery';
 import { STUDY_LANGUAGES, studyChoiceChanged } from '../../documents/study-choices';
@@ -31,6 +32,7 @@ export function registerSectionLenses(host: Host): Disposable {
   return Disposable.from(
     changed,
     studyChoiceChanged.on(() => changed.fire()),
+    onDidChangeEdition(() => changed.fire()),
     workspace.onDidChangeConfiguration((change) => {
       if (change.affectsConfiguration(SETTING)) changed.fire();
     }),

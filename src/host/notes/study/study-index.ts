@@ -4,6 +4,7 @@
  */
 import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
+import { byEdition } from '../../../base/edition';
 import { memoize } from '../../../base/memoize';
 import { baseName } from '../../../base/relative-path';
 import { repairText } from '../../../notes/encoding/repair';
@@ -19,6 +20,7 @@ import { mapConcurrently } from '../../files';
 import { repairedDocument } from '../../documents/encoding-repair';
 import { chosenStudyFiles, hasStudyLanguage, studyChoiceOf } from '../../documents/study-choices';
 import { README, ownKindOf, studyFoldersOf, studyKind, studyPath } from '../../documents/study-files';
+import { bookEdition } from '../../settings';
 
 export interface StudyFile extends RepairedText {
   readonly uri: Uri;
@@ -35,7 +37,7 @@ interface Entry {
 const MAX_MARKDOWN_FILES = 2_000;
 
 const entries = new Map<string, Promise<Entry>>();
-const documents = new WeakMap<StudyFile, StudyDocument>();
+const documents = byEdition(() => new WeakMap<StudyFile, StudyDocument>());
 let followedIndex: object | undefined;
 let reader: Promise<StudyReader> | undefined;
 
@@ -66,8 +68,9 @@ export async function studyDocumentOf(gallery: Gallery, file: StudyFile): Promis
   reader ??= import('../../../notes/matching/study-passages').then(({ createStudyReader }) =>
     createStudyReader(gallery, PUZZLES),
   );
-  const document = documents.get(file) ?? (await reader)(file.text, studyPath(file));
-  documents.set(file, document);
+  const edition = bookEdition();
+  const document = documents[edition].get(file) ?? (await reader)(file.text, studyPath(file), edition);
+  documents[edition].set(file, document);
   return document;
 }
 

@@ -1,6 +1,7 @@
 /** The topic links of an open Markdown document, for its hovers, underlines and code lenses. */
 import { CodeLens, Range } from 'vscode';
 import type { TextDocument } from 'vscode';
+import { byEdition } from '../../../base/edition';
 import { originalColumn } from '../../../notes/encoding/repair';
 import { createLinkReader, sectionsOfLink } from '../../../notes/matching/document-links';
 import type { DocumentLinks, LinkReader } from '../../../notes/matching/document-links';
@@ -8,6 +9,7 @@ import { PUZZLES } from '../../../puzzles/catalogue';
 import type { Host } from '../../host';
 import { repairedDocument } from '../../documents/encoding-repair';
 import { studyPath } from '../../documents/study-files';
+import { bookEdition } from '../../settings';
 import type { StudyOrigin } from './study-origins';
 
 /** The argument of `faultline.showSection`: a heading, scenario ids, and sections of the chapter notes. */
@@ -20,17 +22,24 @@ export interface ShowSectionArgs {
 }
 
 let readLinks: LinkReader | undefined;
-const cache = new WeakMap<TextDocument, { readonly version: number; readonly links: DocumentLinks }>();
+const caches = byEdition(
+  () => new WeakMap<TextDocument, { readonly version: number; readonly links: DocumentLinks }>(),
+);
 
 /** The columns of a link are those of the repaired text. */
 export async function topicLinksOf(host: Host, document: TextDocument): Promise<DocumentLinks> {
   const gallery = await host.gallery();
   readLinks ??= createLinkReader(gallery, PUZZLES);
+  const edition = bookEdition();
+  const cache = caches[edition];
   let cached = cache.get(document);
   if (cached?.version !== document.version)
     cache.set(
       document,
-      (cached = { version: document.version, links: readLinks(repairedDocument(document).text, studyPath(document)) }),
+      (cached = {
+        version: document.version,
+        links: readLinks(repairedDocument(document).text, studyPath(document), edition),
+      }),
     );
   return cached.links;
 }

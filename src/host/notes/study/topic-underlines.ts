@@ -3,6 +3,7 @@ import { Disposable, window, workspace } from 'vscode';
 import type { TextEditor } from 'vscode';
 import { hasStudyLanguage, studyChoiceChanged } from '../../documents/study-choices';
 import type { Host } from '../../host';
+import { onDidChangeEdition } from '../../settings';
 
 const SETTINGS = ['faultline.markdown.underlineTopics', 'faultline.markdown.topicHovers'];
 const DELAY_MS = 100;
@@ -29,6 +30,7 @@ export function registerTopicUnderlines(host: Host): Disposable {
     window.onDidChangeVisibleTextEditors(schedule),
     window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => isText(textEditor) && schedule()),
     workspace.onDidChangeTextDocument((change) => isText(change) && schedule()),
+    onDidChangeEdition(schedule),
     workspace.onDidChangeConfiguration((change) => change.affectsConfiguration('faultline.markdown') && schedule()),
     new Disposable(() => clearTimeout(timer)),
   );

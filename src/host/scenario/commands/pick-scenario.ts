@@ -2,7 +2,7 @@
 import { workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
 import { baseName } from '../../../base/relative-path';
-import { chaptersOf } from '../../../notes/course/chapters';
+import { chapterLabel, chaptersOf } from '../../../notes/course/chapters';
 import type { Gallery, GalleryScenario } from '../../../notes/course/gallery';
 import { isOnPath } from '../../../notes/course/paths';
 import type { SearchEntry } from '../../../notes/search/search-index';
@@ -12,6 +12,7 @@ import type { ListedFile } from '../../listed-file';
 import type { Host } from '../../host';
 import { separator, showSearchPick } from '../../search-pick';
 import type { SearchChoices } from '../../search-pick';
+import { bookEdition } from '../../settings';
 import { titleOf, workspaceFiles } from '../../workspace-view';
 
 type ListedKinds = 'scenarios' | 'scenarios and traces';
@@ -58,7 +59,7 @@ async function loadChoices(
   const own = await Promise.all(files.map(workspaceEntry));
   // A starter has no file yet, so it is no choice for a command that needs a scenario's run.
   const starters = kinds === 'scenarios' ? [] : (await import('./starter-choices')).STARTER_ENTRIES;
-  const search = createScenarioSearch<Choice>(gallery, [...own, ...starters]);
+  const search = createScenarioSearch<Choice>(gallery, [...own, ...starters], bookEdition());
   const open = openDiagrams.map((choice) => ({ ...choice, alwaysShow: true }));
   return {
     all: [
@@ -69,7 +70,7 @@ async function loadChoices(
       ...byChapter(gallery),
     ],
     search(query) {
-      const inBook = lookUpInBook(gallery, query);
+      const inBook = lookUpInBook(gallery, query, bookEdition());
       const found = search(query).map((item) =>
         'label' in item ? item : { ...bundledChoice(item), detail: bookLabelOf(inBook, item) },
       );
@@ -97,8 +98,8 @@ function groupChoices({ title, scenarios }: ScenarioGroup): Choice[] {
 }
 
 function byChapter(gallery: Gallery): Choice[] {
-  return chaptersOf(gallery).flatMap(({ title, topic, pages, rest }) => [
-    separator(topic === '' ? title : `${title} · ${topic}`),
+  return chaptersOf(gallery).flatMap(({ id, pages, rest }) => [
+    separator(chapterLabel(id, bookEdition())),
     ...[...pages.flatMap(({ scenarios }) => scenarios), ...rest].map(bundledChoice),
   ]);
 }

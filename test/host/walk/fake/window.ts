@@ -23,6 +23,7 @@ export interface WindowOptions {
 }
 
 interface TreeProvider {
+  onDidChangeTreeData(listener: (items: unknown[] | undefined) => void): Disposable;
   getChildren(item?: unknown): Promise<unknown[]>;
   getTreeItem(item: unknown): { command?: { command: string; arguments: unknown[] } };
 }
@@ -70,6 +71,9 @@ export class FakeWindow {
   /** The folders that were listed, and the patterns that were searched. */
   searched: string[] = [];
   readonly settings = new Map<string, unknown>();
+  readonly configurationChanged = new EventEmitter<{ affectsConfiguration(section: string): boolean }>();
+  /** Makes each read of the extension's files fail, as a download does without a network. */
+  isOffline = false;
   private readonly commands = new Map<string, (...args: never[]) => unknown>();
   readonly state = new Map<string, string>();
   private readonly renamed = new EventEmitter<{ files: Renamed[] }>();
@@ -183,6 +187,7 @@ export class FakeWindow {
   private async readFile(uri: Uri): Promise<Uint8Array> {
     if (uri.scheme === 'faultline') return this.bundled!.readFile(uri);
     if (uri.scheme !== EXTENSION.scheme) return fromStored(this.disk.read(uri));
+    if (this.isOffline) throw new Error('Failed to fetch');
     if (uri.path === '/dist/gallery.json') return Buffer.from((galleryJson ??= JSON.stringify(bundledGallery())));
     return uri.path.startsWith('/dist/') ? Buffer.from('') : readFileSync(join(root, uri.path));
   }
@@ -263,6 +268,7 @@ export class FakeWindow {
         this.watchers.push(watcher);
         return { ...watcher, onDidCreate: on('create'), onDidChange: on('change'), onDidDelete: on('delete') };
       },
+      onDidChangeConfiguration: this.configurationChanged.event,
       onDidOpenTextDocument: documents.opened.event,
       onDidChangeTextDocument: documents.changed.event,
       onDidSaveTextDocument: documents.saved.event,
