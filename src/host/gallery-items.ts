@@ -7,6 +7,7 @@ import type { Gallery, GalleryScenario } from '../notes/course/gallery';
 import { FIRST_LESSON, pathOf, scenarioToContinue } from '../notes/course/paths';
 import { hasStarted } from '../notes/course/progress';
 import type { Progress } from '../notes/course/progress';
+import { SUCCESSORS } from '../notes/course/successors';
 import type { Puzzle } from '../puzzles/catalogue';
 import { bundledUri } from './bundled-files';
 import { GLOSSARY_PATH, uriOf } from './gallery';
@@ -92,10 +93,20 @@ function scenarioItem(scenario: GalleryScenario, chapter: Chapter): ScenarioItem
   return { is: 'scenario', scenario, uri: uriOf(scenario), kind: 'scenario', listedIn: chapter.id };
 }
 
-/** *Start here* is listed until the user opens any content, and *Continue* while its path is started but unfinished. */
-export function isListed(item: Item, progress: Progress): boolean {
+/**
+ * *Start here* is listed until the user opens any content, and *Continue* while its path is started but unfinished.
+ * A scenario that a lesson has replaced is listed only if it has readers' notes.
+ */
+export function isListed(item: Item, progress: Progress, hasNotes: (scenario: string) => boolean): boolean {
+  if (item.is === 'scenario') return !SUCCESSORS.has(item.scenario.id) || hasNotes(item.scenario.id);
   if (item.is === 'start') return !hasStarted(progress);
   return item.is !== 'continue' || scenarioToContinue(progress, item.chapter.id) !== undefined;
+}
+
+/** Returns a copy for the counts of a row, which omit the descendants that are not listed. */
+export function withListedChildren(item: Item, listedChildrenOf: (parent: Item) => Item[]): Item {
+  if (item.is !== 'more' && item.is !== 'page') return item;
+  return { ...item, children: listedChildrenOf(item).map((child) => withListedChildren(child, listedChildrenOf)) };
 }
 
 export function continueTargetOf({ chapter, path }: ContinueItem, progress: Progress): ScenarioItem {

@@ -7,6 +7,7 @@ import { figureNumberOf, reproducedFigureOf } from '../notes/book/figures';
 import { movedToText, sectionTitle } from '../notes/book/path-sections';
 import { chapterLabel, numberedName } from '../notes/course/chapters';
 import { shortNameOf } from '../notes/course/contents';
+import { SUCCESSORS } from '../notes/course/successors';
 import { chapterNumbered } from '../notes/matching/book-chapters';
 import { openPrediction } from '../notes/predictions/all';
 import { isDone, isMissed, progressTallyText, stateOf, tallyOf } from '../notes/course/progress';
@@ -80,7 +81,8 @@ export function treeItem(item: Item, progress: Progress, edition: Edition): Tree
       return row;
     }
     case 'page': {
-      const { note, scenarios } = item.page;
+      const { note } = item.page;
+      const scenarios = item.page.scenarios.filter(({ id }) => !SUCCESSORS.has(id));
       const row = new TreeItem(note.title, item.children.length > 0 ? Collapsed : None);
       row.id = note.page;
       const tally = tallyOf(progress, scenarios, note.sections);

@@ -4,7 +4,7 @@ import type { TreeDataProvider } from 'vscode';
 import { memoizeLoad } from '../base/memoize';
 import { scenarioIdOf } from './bundled-files';
 import { offerFirstLesson } from './first-scenario';
-import { childrenOf, findItem, isListed, rootItems, rowOf, scenariosIn } from './gallery-items';
+import { childrenOf, findItem, isListed, rootItems, rowOf, scenariosIn, withListedChildren } from './gallery-items';
 import type { Item } from './gallery-items';
 import type { Host } from './host';
 import { createNoteMarks } from './notes/lists/note-marks';
@@ -43,6 +43,7 @@ export function registerGalleryView(host: Host): Disposable {
     selectedId = id;
     const item = rowOf((await load()).roots, id, host.progress.now.chapter);
     if (item === undefined || tree.selection.includes(item)) return;
+    if (!isListed(item, host.progress.now, marks.hasNotes)) return;
     try {
       await tree.reveal(item);
     } finally {
@@ -81,10 +82,12 @@ async function loadContents(host: Host, marks: NoteMarks): Promise<Contents> {
   const { PUZZLES } = await import('../puzzles/catalogue');
   const { treeItem } = await import('./gallery-rows');
   const roots = rootItems(gallery, PUZZLES);
+  const listedChildrenOf = (parent: Item | undefined): Item[] =>
+    (parent ? childrenOf(parent) : roots).filter((item) => isListed(item, host.progress.now, marks.hasNotes));
   const rows = trackShownRows<Item>({
-    childrenOf: (parent) => (parent ? childrenOf(parent) : roots).filter((item) => isListed(item, host.progress.now)),
+    childrenOf: listedChildrenOf,
     rowOf(item) {
-      const row = treeItem(item, host.progress.now, bookEdition());
+      const row = treeItem(withListedChildren(item, listedChildrenOf), host.progress.now, bookEdition());
       const chapters = item.is === 'chapter' ? [item.chapter] : [];
       if (item.is !== 'section') marks.mark(row, [...chapters, ...scenariosIn([item])]);
       return row;

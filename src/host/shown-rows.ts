@@ -43,14 +43,16 @@ function haveSameItems<T>(one: readonly T[], other: readonly T[]): boolean {
   return one.length === other.length && one.every((item, k) => item === other[k]);
 }
 
-function appearanceOf({
-  label,
-  description,
-  iconPath,
-  tooltip,
-  resourceUri,
-  accessibilityInformation,
-}: TreeItem): string {
+function appearanceOf(row: TreeItem): string {
+  const { label, description, iconPath, tooltip, resourceUri, collapsibleState, accessibilityInformation } = row;
   const tooltipText = typeof tooltip === 'object' ? tooltip.value : tooltip;
-  return JSON.stringify([label, description, iconPath, tooltipText, resourceUri?.path, accessibilityInformation]);
+  return JSON.stringify([
+    label,
+    description,
+    iconPath,
+    tooltipText,
+    resourceUri?.path,
+    collapsibleState,
+    accessibilityInformation,
+  ]);
 }

@@ -4,7 +4,7 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { loadExtension } from './walk/fake/extension';
 import type { Extension } from './walk/fake/extension';
 import { Uri } from './walk/fake/values';
-import { FakeWindow } from './walk/fake/window';
+import { FOLDER, FakeWindow } from './walk/fake/window';
 
 interface Row {
   readonly id: string;
@@ -93,6 +93,15 @@ test('a change of the progress refreshes only its rows', async () => {
   // Another chapter gets its row “Continue”.
   expect(await refreshedBy(window, () => window.execute('faultline.openItem', 'split-brain'))).toEqual(['ch5']);
   expect(await refreshedBy(window, () => window.execute('faultline.resetProgress'))).toBe('all');
+});
+
+test('a replaced scenario is listed only if it has notes', async () => {
+  const window = openWindow();
+  const ids = async () => flatten(await readTree(window)).map(({ row }) => row.id);
+  expect(await ids()).not.toContain('lease-pause');
+  const notes = '# Notes on [a run](faultline:/scenarios/ch8/lease-pause.scenario.yaml)\n\n## Whole run\n\nMine.\n';
+  await refreshedBy(window, () => window.disk.write(Uri.file(`${FOLDER}/lease-pause.notes.md`), notes));
+  expect(await ids()).toContain('lease-pause');
 });
 
 test('the second edition changes the numbers, but no id and no order', async () => {

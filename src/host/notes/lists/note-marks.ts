@@ -13,6 +13,7 @@ import type { Host } from '../../host';
 export interface NoteMarks extends Disposable {
   /** Starts or stops following the notes. The rows do not wait for the search. */
   follow(isVisible: boolean): void;
+  hasNotes(scenario: string): boolean;
   /** `contents` are the scenarios of the row, and its chapter if it is one. */
   mark(row: TreeItem, contents: readonly { readonly id: string }[]): void;
 }
@@ -40,6 +41,7 @@ export function createNoteMarks(host: Host, onChange: () => void): NoteMarks {
       );
       schedule();
     },
+    hasNotes: (scenario) => (notes.get(scenario)?.length ?? 0) > 0,
     mark(row, contents) {
       const ids = contents.flatMap(({ id }) => [id, predecessorOf(id) ?? id]);
       const own = [...new Set(ids.flatMap((id) => notes.get(id) ?? []))];
