@@ -3,6 +3,7 @@
  * index.
  */
 import { commands } from 'vscode';
+import { memoizeLoad } from '../../../base/memoize';
 import type { Gallery } from '../../../notes/course/gallery';
 import { GLOSSARY_PAGE } from '../../../notes/markdown/anchors';
 import { previewNotes } from '../../../notes/markdown/preview';
@@ -22,15 +23,13 @@ export function extendNotePreview(md: MarkdownIt, host: Host): MarkdownIt {
   let gallery: Gallery | undefined;
   let find: TermFinder = () => [];
   let waiting = false;
-  const loading = host
-    .gallery()
-    .then((loaded) => {
-      gallery = loaded;
-      find = termFinder(loaded.glossary);
-      return waiting ? commands.executeCommand('markdown.preview.refresh') : undefined;
-    })
-    .then(undefined, host.onError);
-  trackPreviewWork(loading);
+  const loadGallery = memoizeLoad<void, void>(async () => {
+    gallery = await host.gallery();
+    find = termFinder(gallery.glossary);
+    if (waiting) await commands.executeCommand('markdown.preview.refresh');
+  });
+  const startLoading = (): void => trackPreviewWork(loadGallery().catch(host.onError));
+  startLoading();
 
   const pageOf = (env: unknown): PreviewedPage | undefined => {
     const { currentDocument } = (env ?? {}) as {
@@ -43,6 +42,7 @@ export function extendNotePreview(md: MarkdownIt, host: Host): MarkdownIt {
     // The glossary defines its terms in place, so they are not marked.
     if (name === GLOSSARY_PAGE) return { find: () => [], glossary: '', moved, sections: [] };
     waiting = gallery === undefined;
+    if (waiting) startLoading();
     const note = gallery?.notes.find(({ page }) => page === name);
     return {
       find,
