@@ -13,12 +13,17 @@ import type { Workbench, WorkbenchOptions } from './workbench';
 
 type Journey = (workbench: Workbench) => Promise<void>;
 
+interface WindowOptions extends WorkbenchOptions {
+  /** Leaves the window as VS Code has opened it. The file can then have only one journey. */
+  readonly keepsLayout?: boolean;
+}
+
 /** A journey has many steps, each with its own shorter timeout. */
 const JOURNEY_TIMEOUT_MS = 300_000;
 const FAILURE_SCREENSHOTS = join(root, 'test-results', 'workbench');
 
 /** Opens a window for the calling test file, and returns the function that declares a journey in that window. */
-export function journeysInWindow(options?: WorkbenchOptions): (title: string, journey: Journey) => void {
+export function journeysInWindow(options?: WindowOptions): (title: string, journey: Journey) => void {
   let workbench: Workbench;
   beforeAll(async () => {
     workbench = await openWorkbench(options);
@@ -30,7 +35,7 @@ export function journeysInWindow(options?: WorkbenchOptions): (title: string, jo
         mkdirSync(FAILURE_SCREENSHOTS, { recursive: true });
         await workbench.page.screenshot({ path: join(FAILURE_SCREENSHOTS, `${journey.name}.png`) });
       });
-      await workbench.reset();
+      if (options?.keepsLayout !== true) await workbench.reset();
       await journey(workbench);
     });
 }

@@ -1,4 +1,4 @@
-/** Each button of the walkthrough does what its label says, and the walkthrough keeps its tab. */
+/** Each button of the walkthrough does what its label says, without splitting the editor. */
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { quickPickItem } from '../controls';
@@ -7,16 +7,16 @@ import type { Workbench } from '../workbench';
 
 export async function followWalkthrough(workbench: Workbench): Promise<void> {
   const { page } = workbench;
-  await openWalkthrough(workbench);
-
   // The first press opens the scenario, and the second returns to its hidden tab.
   for (let press = 0; press < 2; press++) {
+    await openWalkthrough(workbench);
     await pressButton(page, 'Write your own notes', 'Add a Note');
     const field = (await workbench.webview(LOSS)).getByRole('textbox', { name: 'Text of the note, in Markdown' });
     await field.press('Escape');
     await field.waitFor({ state: 'hidden' });
   }
 
+  await openWalkthrough(workbench);
   await pressButton(page, 'Open your own traces', 'Open Trace or Log…');
   await page.getByPlaceholder('Select a trace or a log').fill('facebook');
   await quickPickItem(page, 'shiviz/facebook.log').click();
@@ -27,12 +27,11 @@ export async function followWalkthrough(workbench: Workbench): Promise<void> {
   await workbench.screenshot('walkthrough-log');
 }
 
-export async function openWalkthrough(workbench: Workbench): Promise<void> {
+async function openWalkthrough(workbench: Workbench): Promise<void> {
   await workbench.command('Welcome: Open Walkthrough...', 'Get Started with Faultline');
 }
 
 export async function pressButton(page: Page, title: string, label: string): Promise<void> {
-  await page.locator('.tabs-container .tab', { hasText: /Walkthrough|Welcome/ }).click();
   const step = page.locator('.getting-started-step', { hasText: title });
   await step.getByText(title).first().click();
   await step.and(page.locator('.expanded')).getByText(label, { exact: true }).click();
