@@ -24,7 +24,10 @@ export async function takeFirstLessons(workbench: Workbench): Promise<void> {
   await expect.poll(() => failure.evaluate(() => innerWidth)).toBeGreaterThan(editorPx - MAX_MARGIN_PX);
   await workbench.screenshot('default-layout-start');
   await page.locator('.activitybar .action-label[aria-label^="Faultline"]').click();
-  await page.getByRole('treeitem', { name: 'Lost reply, unread', selected: true }).waitFor();
+  await page
+    .getByRole('treeitem', { name: /^Chapter 8/ })
+    .first()
+    .waitFor();
   await readToEnding(failure);
   await toggleKey(failure, REPLY_LOST.withKey);
   await failure.getByRole('button', { name: 'Enlarge the editor' }).click();
@@ -35,10 +38,11 @@ export async function takeFirstLessons(workbench: Workbench): Promise<void> {
   const remedy = await workbench.webview(inFile('/reply-lost-with-key.', FIRST_VISIT));
   await remedy.getByRole('button', { name: 'Restore the layout' }).click();
   await remedy.locator('.split.narrow').waitFor();
-  await page.getByRole('treeitem', { name: 'Idempotency key, unread', selected: true }).waitFor();
   await readToEnding(remedy);
   await toggleKey(remedy, REPLY_LOST.events);
-  await page.getByRole('treeitem', { name: /^Idempotency key, (finished|worth another try)/ }).waitFor();
+  await page
+    .getByRole('treeitem', { name: /^Idempotency key, (finished|worth another try)/, selected: true })
+    .waitFor();
   await workbench.screenshot('default-layout-task');
 
   // The layout is the default again, and the walkthrough still has its tab.
@@ -69,15 +73,16 @@ async function toggleKey(view: Frame, expectedEvents: number): Promise<void> {
 
 async function chooseSecondEdition(workbench: Workbench): Promise<void> {
   const { page } = workbench;
-  await workbench.execute('faultline.openItem', 'own-write-vanishes');
-  const view = await workbench.webview(inFile('/own-write-vanishes.', '.lesson'));
-  await view.locator('.view').press('End');
-  await expect.poll(() => view.locator('.lesson').textContent()).toContain('figure 5-3');
-  await page.getByRole('treeitem', { name: /^Read-after-write/, selected: true }).waitFor();
   const chapters = page.locator('.part.sidebar .pane-body .monaco-list').first();
   await (await scrollToRow(page, chapters, 'Book: first edition')).click();
   await quickPickItem(page, 'Second edition').click();
-  await chapters.getByText('6. Replication').first().waitFor();
-  await expect.poll(() => view.locator('.lesson').textContent()).toContain('figure 6-3');
-  await workbench.screenshot('default-layout-edition');
+  await chapters.getByText('9. Distributed Systems').first().waitFor();
+
+  await workbench.execute('faultline.openItem', 'own-write-vanishes');
+  const view = await workbench.webview(inFile('/own-write-vanishes.', '.diagram path.mark'));
+  await view.locator('.view').press('End');
+  await expect.poll(() => view.locator('.lesson').textContent()).toContain('Book: figure 6-3');
+  // An open lesson follows the setting.
+  await workbench.configure('faultline.edition');
+  await expect.poll(() => view.locator('.lesson').textContent()).toContain('Book: figure 5-3');
 }
