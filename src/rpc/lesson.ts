@@ -1,4 +1,5 @@
 /** A lesson as a view receives it. Its texts can have the markup of `inlineSpans`. */
+import type { ByEdition } from '../base/edition';
 import type { QuestionText } from './prediction';
 
 export interface LessonEnding {
@@ -32,6 +33,6 @@ export interface ShownLesson extends LessonText {
   readonly buttons?: readonly TaskButton[];
   /** The indices of the choices that have a run, and their question. */
   readonly choiceRuns?: { readonly indices: readonly number[]; readonly question: QuestionText } | undefined;
-  /** The number of the figure in the book's first edition that the run reproduces, such as `7-8`. */
-  readonly figure?: string | undefined;
+  /** The number of the book's figure that the run reproduces, such as `7-8`. */
+  readonly figure?: ByEdition<string> | undefined;
 }

@@ -5,6 +5,7 @@
  * buffers; message bodies and states are sent only on request. Runs are numbered, and responses for an older run are
  * dropped.
  */
+import type { ByEdition, Edition } from '../base/edition';
 import type { Problem } from '../base/problem';
 import type { Likeness } from '../diagram/structure/equal-nodes';
 import type { Change } from '../trace/compare/compare';
@@ -156,7 +157,7 @@ export interface DocumentInfo {
   /** A short description, shown at the first step. */
   readonly about?: string;
   /** Names the book's figure for this run, and how the run differs from it. */
-  readonly bookFigure?: string;
+  readonly bookFigure?: ByEdition<string>;
   /** The last line of the summary, if this run was repeated on a real system: “Same outcome on PostgreSQL 15.” */
   readonly sameOutcome?: string;
   readonly covers: readonly string[];
@@ -503,6 +504,8 @@ export type HostMessage =
   | { readonly type: 'nextChanged' }
   /** The tab of a retained page was hidden or shown. */
   | { readonly type: 'visibility'; readonly isVisible: boolean }
+  /** Whether *Enlarge* has hidden parts of the window. */
+  | { readonly type: 'editorSize'; readonly isEnlarged: boolean }
   /** Undo or redo in the text field that is being edited. */
   | { readonly type: 'fieldCommand'; readonly command: FieldCommand }
   /** Open the note editor. */
@@ -553,6 +556,7 @@ export interface ViewSettings {
   readonly minimap: boolean;
   /** The events shown when a scenario opens: only its story, or all of them. */
   readonly show: 'story' | 'everything' | 'sequence';
+  readonly edition?: Edition;
 }
 
 /** The clock modes, in menu order. */
@@ -764,6 +768,9 @@ export type ViewMessage =
   /** Open the scenario that follows this one. */
   | { readonly type: 'openNext' }
   | { readonly type: 'openFolder' }
+  /** Hide the parts of the window around the editor. A low editor also needs the space of the panel. */
+  | { readonly type: 'enlargeEditor'; readonly isLow: boolean }
+  | { readonly type: 'restoreLayout' }
   | { readonly type: 'seeds'; readonly wish: SeedsRequest }
   | { readonly type: 'table'; readonly wish: TableRequest }
   | { readonly type: 'protocolAction'; readonly action: ProtocolAction }

@@ -1,12 +1,13 @@
 /** Finds the lesson that the editor shows for a bundled scenario. */
-import { BOOK_FIGURES } from '../../../notes/book/figures';
+import { byEdition } from '../../../base/edition';
+import { figureNumberOf, reproducedFigureOf } from '../../../notes/book/figures';
 import { LESSONS, experimentsOf, lessonTextOf } from '../../../notes/course/lessons';
 import type { ShownLesson } from '../../../rpc/lesson';
 
 export function shownLessonOf(scenario: string): ShownLesson | undefined {
   const text = lessonTextOf(scenario);
-  const figure = BOOK_FIGURES.find(({ scenarios, difference }) => scenarios.includes(scenario) && !difference);
-  return text && { ...text, ...experimentTexts(scenario), figure: figure?.first };
+  const figure = reproducedFigureOf(scenario);
+  return text && { ...text, ...experimentTexts(scenario), figure: figure && byEdition((edition) => figureNumberOf(figure, edition)) };
 }
 
 function experimentTexts(scenario: string): Pick<ShownLesson, 'buttons' | 'choiceRuns'> {

@@ -1,0 +1,44 @@
+/** Enlarges the editor at the user's request. The state belongs to the window, so any view can restore the layout. */
+import { commands, window } from 'vscode';
+import type { View, Views } from './views';
+import { hideParts, showParts } from './workbench-parts';
+import type { HiddenParts, RunCommand } from './workbench-parts';
+
+const run: RunCommand = (command, ...args) => commands.executeCommand(command, ...args);
+
+let hidden: HiddenParts | undefined;
+let isChanging = false;
+
+/** A new page assumes that the editor is not enlarged. */
+export function sendEditorSize(view: View): void {
+  if (hidden !== undefined) view.send({ type: 'editorSize', isEnlarged: true });
+}
+
+export function enlargeEditor(views: Views, view: View, isLow: boolean): Promise<void> {
+  return changeLayout(views, view, async () => {
+    hidden ??= await hideParts(run, isLow);
+    if (hidden === undefined)
+      void window.showInformationMessage('This window has no side bar to hide. Enlarge the window, or zoom out.');
+  });
+}
+
+export function restoreLayout(views: Views, view: View): Promise<void> {
+  return changeLayout(views, view, async () => {
+    if (hidden !== undefined) await showParts(run, hidden);
+    hidden = undefined;
+  });
+}
+
+/** The commands apply to the active group, and can move the focus. A request during a change is ignored. */
+async function changeLayout(views: Views, { panel }: View, change: () => Promise<void>): Promise<void> {
+  if (isChanging) return;
+  isChanging = true;
+  try {
+    panel.reveal(panel.viewColumn);
+    await change();
+    await run('workbench.action.focusActiveEditorGroup');
+  } finally {
+    isChanging = false;
+  }
+  for (const view of views.all) view.send({ type: 'editorSize', isEnlarged: hidden !== undefined });
+}
