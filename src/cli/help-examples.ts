@@ -21,7 +21,10 @@ export const COMMAND_EXAMPLES: { readonly [command: string]: readonly Example[] 
   ],
   diff: [['diff reply-lost --set-b idempotencyKey=true', 'the events that the fix changes']],
   export: [['export reply-lost --out lesson.html', 'a web page that steps through the run']],
-  new: [['new orders --from outbox', 'create the folder orders from a starter']],
+  new: [
+    ['new orders --from outbox', 'create the folder orders from a starter'],
+    ['new cart --from cart-five-writes', 'start a scenario from a bundled one'],
+  ],
   explore: [
     ['explore reply-lost --set idempotencyKey=true --faults 1', 'check a fix with each single fault'],
     ['explore orders --as-test', 'save a failure of your code as a test'],

@@ -9,14 +9,29 @@ import { writeFiles } from './write-files';
 
 const API_FILE = 'faultline.d.ts';
 
-/** Prints one line per file, between the lines `first` and `last`. */
-export async function writeProject(
+/** The lines that are printed before and after the list of files. */
+interface Remarks {
+  readonly first?: string;
+  readonly last: string;
+}
+
+export function writeProject(
   folder: string,
   files: ReadonlyMap<string, string>,
-  { first, last }: { readonly first?: string; readonly last: string },
+  remarks: Remarks,
   io: Io,
 ): Promise<ExitStatus> {
   const texts = new Map(files).set(API_FILE, readUtf8Sync(bundledPath(`media/api/${API_FILE}`)));
+  return writeMissingFiles(folder, texts, remarks, io);
+}
+
+/** Prints one line per file. */
+export async function writeMissingFiles(
+  folder: string,
+  texts: ReadonlyMap<string, string>,
+  { first, last }: Remarks,
+  io: Io,
+): Promise<ExitStatus> {
   const missing = [...texts.keys()].filter((name) => !isEntry(joinPath(folder, name)));
   await writeFiles(({ write, createFolder }) => {
     createFolder(folder);

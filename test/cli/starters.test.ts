@@ -95,7 +95,7 @@ test('every file in media/starters belongs to a starter', () => {
 
 describe('`new --from`', () => {
   it('lists the starters for an unknown one, and writes nothing', async () => {
-    const { status, err } = await faultline('new', 'other', '--from', 'saga');
+    const { status, err } = await faultline('new', 'other', '--from', 'shopping');
     expect([status, err]).toEqual([2, expect.stringContaining('valid: webhook, outbox, consumer')]);
     expect(existsSync(pathOf('other'))).toBe(false);
   });

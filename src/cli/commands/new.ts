@@ -1,4 +1,4 @@
-/** `faultline new`: starts a protocol of the user's own, from the example of “New Protocol…” or from a starter. */
+/** `faultline new`: starts a protocol of the user's own, or a scenario of a bundled protocol. */
 import { STARTERS, findStarter, starterProject } from '../../scenario/starters';
 import { PROTOCOL_NAME_RULE, exampleProject, isProtocolName } from '../../user-code/example';
 import { bundledPath } from '../bundled';
@@ -7,6 +7,7 @@ import { inputError } from '../io';
 import { writeProject } from '../project-folder';
 import { joinPath } from '../paths';
 import { readUtf8Sync } from '../read-files';
+import { newScenario } from './new-scenario';
 
 export const newProtocol: Command = {
   name: 'new',
@@ -14,14 +15,14 @@ export const newProtocol: Command = {
   summary: 'Model your own services or protocol in TypeScript: an example, its scenario and the API’s types.',
   details: [
     ...STARTERS.map(({ id, summary }) => `${id}: ${summary}`),
+    'With the id of a bundled scenario or protocol, it writes one scenario file with that setup, and no code.',
     'Existing files are kept. `faultline docs own-protocols` has the tutorial, and `docs reference-api` the API.',
   ],
   options: [
     {
       name: 'from',
       value: 'STARTER',
-      choices: STARTERS.map(({ id }) => id),
-      summary: 'The starter to copy. Default: an example of replication.',
+      summary: 'A starter, a bundled scenario or a protocol. Default: an example of replication.',
     },
     { name: 'out', value: 'FOLDER', summary: 'The folder for the files. Default: NAME.' },
   ],
@@ -30,7 +31,9 @@ export const newProtocol: Command = {
     const name = args.files[0]!;
     if (!isProtocolName(name)) return inputError(io, `the name cannot be "${name}". ${PROTOCOL_NAME_RULE}`);
     const folder = args.value('out') ?? name;
-    const starter = findStarter(args.value('from'));
+    const from = args.value('from');
+    const starter = findStarter(from);
+    if (from !== undefined && starter === undefined) return newScenario(name, from, folder, io);
     const { files, code, scenario } = starter
       ? await starterProject(starter, name, (path) => readUtf8Sync(bundledPath(path)))
       : exampleProject(name);

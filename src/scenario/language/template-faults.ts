@@ -1,112 +1,134 @@
-/** Chooses the example faults of a template. They are placed in its run, so that they hit real messages and nodes. */
-import { durationLiteral } from '../schema/units';
-import { KIND, nodeOf } from '../../trace/trace';
+/** Selects the faults that a new scenario suggests. Each one is run, and is suggested only if the protocol reacts. */
+import type { Model } from '../../kernel/api/model';
+import { KIND, labelOf, nodeOf } from '../../trace/trace';
 import type { EventDetails, Trace } from '../../trace/trace';
+import { parseScenario } from '../parse/parse';
 import { outcomeKey } from '../run/outcome-key';
-import type { Outcome } from '../run/run';
-import { FAULT_KINDS } from '../schema/faults';
-import { scenario } from '../schema/scenario';
-import { fieldsSample } from './sample';
-import type { SampleContext } from './sample';
-import { snippetText } from './snippet';
-import { shapeAtKey } from './walk';
+import { runUnjudged } from '../run/run';
+import { unmatchedProblems } from '../run/unmatched';
+import { durationLiteral } from '../schema/units';
 
-export interface TemplateFaults {
-  /** A fault that changes the outcome, if the search has found one. */
-  readonly decisive: string | undefined;
-  /** One example of each other kind. */
-  readonly others: readonly string[];
+/** How a protocol reacts to a fault, the strongest reaction last. */
+const REACTION = { none: 0, otherMessages: 1, otherOutcome: 2, newViolation: 3 } as const;
+
+interface Suggestion {
+  readonly fault: string;
+  readonly reaction: number;
 }
 
-type Fields = Readonly<Record<string, string>>;
-/** Runs the template with one fault, or with none. Returns undefined if the fault is invalid. */
-type RunWith = (fault?: string) => Outcome | undefined;
-
-const MESSAGE_FAULTS: readonly string[] = ['lose', 'delay', 'duplicate'];
-/** The kinds that the search tries, the easiest to follow first. */
-const SEARCHED: readonly string[] = ['lose', 'crash', 'partition', 'delay', 'clock', 'lie'];
-const MAX_PLACES = 8;
-const FAULT_US = 2_000_000;
-/** Once a fault changes the outcome, the search for one that violates an invariant stops after this many events. */
-const MAX_EVENTS = 10_000;
-
-/** `known` is a fault that changes the outcome, and replaces the search. */
-export function templateFaults(
-  context: Pick<SampleContext, 'scope' | 'library'>,
-  runWith: RunWith,
-  known?: string,
-): TemplateFaults {
-  const original = runWith()!;
-  const [messages, nodes] = [messagePlaces(original.trace), nodePlaces(original.trace)];
-  const candidates = new Map<string, string[]>(
-    FAULT_KINDS.map((kind) => [kind, faultsAt(kind, MESSAGE_FAULTS.includes(kind) ? messages : nodes, context)]),
-  );
-  const searched = SEARCHED.flatMap((kind) => candidates.get(kind) ?? []);
-  const decisive = known ?? findDecisive(original, searched, runWith);
-  const others = [...candidates.values()].flatMap((faults) => (faults.includes(decisive!) ? [] : faults.slice(0, 1)));
-  return { decisive, others };
+interface Run {
+  readonly trace: Trace;
+  readonly problemCount: number;
 }
 
-/** Prefers a fault that violates an invariant, then one that changes a result. */
-function findDecisive(original: Outcome, faults: readonly string[], runWith: RunWith): string | undefined {
-  const key = outcomeKey(original.trace);
-  let found: string | undefined;
+const MAX_SUGGESTIONS = 4;
+const MAX_PLACES = 5;
+/** The search stops after this many events, once it has a suggestion. */
+const MAX_EVENTS = 30_000;
+
+/** `setup` is a scenario that ends with its list of faults. Returns at most one fault of each kind, the strongest first. */
+export function suggestedFaults(setup: string, models: readonly Model[]): string[] {
+  const original = runOf(setup, models);
+  if (original === undefined) return [];
+  const best = new Map<string, Suggestion>();
   let events = 0;
-  for (const fault of faults) {
-    if (found !== undefined && events > MAX_EVENTS) break;
-    const outcome = runWith(fault);
-    if (outcome === undefined) continue;
-    if (outcome.invariants.some(({ holds }, i) => !holds && original.invariants[i]!.holds)) return fault;
-    if (outcomeKey(outcome.trace) !== key) found ??= fault;
-    events += outcome.trace.length;
+  for (const { kind, fields } of candidatesIn(original.trace)) {
+    if (events > MAX_EVENTS && best.size > 0) break;
+    const known = best.get(kind)?.reaction ?? REACTION.none;
+    if (known === REACTION.newViolation) continue;
+    const fault = `${kind}: { ${fields} }`;
+    const run = runOf(`${setup}\n  - ${fault}`, models);
+    events += run?.trace.length ?? 0;
+    if (run === undefined || run.problemCount > original.problemCount) continue;
+    const reaction = reactionOf(run.trace, original.trace);
+    if (reaction > known) best.set(kind, { fault, reaction });
   }
-  return found;
+  const ranked = [...best.values()].sort((one, other) => other.reaction - one.reaction);
+  return ranked.slice(0, MAX_SUGGESTIONS).map(({ fault }) => fault);
 }
 
-/** Returns the sample of a kind of fault at each place. The sample decides which fields the fault has. */
-function faultsAt(
-  kind: string,
-  places: readonly Fields[],
-  context: Pick<SampleContext, 'scope' | 'library'>,
-): string[] {
-  const list = shapeAtKey(scenario, 'faults');
-  const shape = list?.type === 'list' ? shapeAtKey(list.of, kind) : undefined;
-  const at = { ...context, path: ['faults', 0, kind], ancestors: [] };
-  const fields = shape?.type === 'record' ? fieldsSample(shape, at, { next: 1 }) : undefined;
-  if (fields === undefined) return [];
-  // Only some roles can lie, and the sample names such a node.
-  const valueOf = (place: Fields, key: string): string | undefined =>
-    kind === 'lie' && key === 'node' ? undefined : place[key];
-  const textAt = (place: Fields): string =>
-    `${kind}: { ${fields.map(({ key, value }) => `${key}: ${valueOf(place, key) ?? snippetText(value)}`).join(', ')} }`;
-  return [...new Set((places.length > 0 ? places : [{}]).map(textAt))];
+/** Returns undefined if the text is invalid, or if its run ends early. */
+function runOf(text: string, models: readonly Model[]): Run | undefined {
+  const { scenario, problems } = parseScenario(text, models);
+  if (scenario === undefined) return undefined;
+  const { trace, end } = runUnjudged(scenario);
+  if (end.reason === 'limit' || end.reason === 'error') return undefined;
+  return { trace, problemCount: problems.length + unmatchedProblems(text, scenario, trace).length };
 }
 
-/** Returns the first message of each type on each link. */
-function messagePlaces(trace: Trace): Fields[] {
-  const places = new Map<string, Fields>();
-  for (let i = 0; i < trace.length && places.size < MAX_PLACES; i++) {
+function reactionOf(trace: Trace, original: Trace): number {
+  const violated = labelsOf(original, KIND.violation);
+  if (labelsOf(trace, KIND.violation).some((id) => !violated.includes(id))) return REACTION.newViolation;
+  if (outcomeKey(trace) !== outcomeKey(original)) return REACTION.otherOutcome;
+  const hasSameMessages = labelsOf(trace, KIND.send).sort().join() === labelsOf(original, KIND.send).sort().join();
+  return hasSameMessages ? REACTION.none : REACTION.otherMessages;
+}
+
+function labelsOf(trace: Trace, kind: number): string[] {
+  const labels: string[] = [];
+  for (let i = 0; i < trace.length; i++) if (trace.kind[i] === kind) labels.push(labelOf(trace, i));
+  return labels;
+}
+
+interface Candidate {
+  readonly kind: string;
+  readonly fields: string;
+}
+
+/** Yields every kind at its first place before any second place, because the search of a long run stops early. */
+function* candidatesIn(trace: Trace): Generator<Candidate> {
+  const [messages, nodes] = [messageRules(trace), nodePlaces(trace)];
+  const lengthUs = faultLengthUs(trace);
+  for (let k = 0; k < MAX_PLACES; k++) {
+    const [rule, place] = [messages[k], nodes[k]];
+    if (rule !== undefined) yield { kind: 'lose', fields: rule };
+    if (place !== undefined) yield* nodeFaults(trace, place, lengthUs);
+    if (rule !== undefined) yield { kind: 'delay', fields: `${rule}, by: ${durationLiteral(lengthUs)}` };
+  }
+}
+
+function nodeFaults({ header }: Trace, { node, atUs }: NodePlace, lengthUs: number): Candidate[] {
+  const [at, length, end] = [atUs, lengthUs, atUs + lengthUs].map((us) => durationLiteral(us));
+  const others = header.nodes.map(({ id }) => id).filter((id) => id !== node);
+  const start = `node: ${node}, at: ${at}`;
+  return [
+    { kind: 'crash', fields: `${start}, restart: ${end}` },
+    { kind: 'clock', fields: `${start}, jump: -${length}` },
+    { kind: 'partition', fields: `at: ${at}, until: ${end}, groups: [[${node}], [${others.join(', ')}]]` },
+    { kind: 'pause', fields: `${start}, for: ${length}` },
+  ];
+}
+
+/** A fault lasts about half of the run, rounded to one digit. */
+function faultLengthUs({ t, length }: Trace): number {
+  return Math.max(1_000, Number(((t[length - 1] ?? 0) / 2).toPrecision(1)));
+}
+
+/** Returns a rule for the first message of each type. */
+function messageRules(trace: Trace): string[] {
+  const rules = new Map<string, string>();
+  for (let i = 0; i < trace.length && rules.size < MAX_PLACES; i++) {
     if (trace.kind[i] !== KIND.send) continue;
     const [from, { type, to }] = [nodeOf(trace, i), trace.detail(i) as EventDetails['send']];
-    if (from !== to) places.set(`${type} ${from} ${to}`, { type, from, to });
+    if (from !== to && !rules.has(type)) rules.set(type, `type: ${type}, from: ${from}, to: ${to}, nth: 1`);
   }
-  return [...places.values()];
+  return [...rules.values()];
 }
 
-/** Returns the nodes that send most messages, such as a leader, first. Each fails 1 ms before its first delivery. */
-function nodePlaces(trace: Trace): Fields[] {
-  const ids = trace.header.nodes.map(({ id }) => id);
+interface NodePlace {
+  readonly node: string;
+  readonly atUs: number;
+}
+
+/** Returns the nodes that send most messages, such as a leader, first. Each fails 1 ms before its first input. */
+function nodePlaces(trace: Trace): NodePlace[] {
   const firstUs = new Map<string, number>();
-  const sent = new Map(ids.map((id) => [id, 0]));
+  const sent = new Map<string, number>();
   for (let i = 0; i < trace.length; i++) {
-    if (trace.kind[i] === KIND.send) sent.set(nodeOf(trace, i), (sent.get(nodeOf(trace, i)) ?? 0) + 1);
-    if (trace.kind[i] === KIND.deliver && !firstUs.has(nodeOf(trace, i))) firstUs.set(nodeOf(trace, i), trace.t[i]!);
+    const [kind, node] = [trace.kind[i], nodeOf(trace, i)];
+    if (kind === KIND.send) sent.set(node, (sent.get(node) ?? 0) + 1);
+    if ((kind === KIND.deliver || kind === KIND.timer) && !firstUs.has(node)) firstUs.set(node, trace.t[i]!);
   }
   const busiest = [...firstUs].sort(([one], [other]) => (sent.get(other) ?? 0) - (sent.get(one) ?? 0));
-  return busiest.slice(0, MAX_PLACES).map(([node, arrivalUs]) => {
-    const atUs = Math.max(0, Math.floor(arrivalUs / 1_000) - 1) * 1_000;
-    const [at, end] = [durationLiteral(atUs), durationLiteral(Math.floor(atUs / FAULT_US + 1) * FAULT_US)];
-    const groups = `[[${node}], [${ids.filter((id) => id !== node).join(', ')}]]`;
-    return { node, at, until: end, restart: end, groups };
-  });
+  return busiest.map(([node, inputUs]) => ({ node, atUs: Math.max(0, Math.floor(inputUs / 1_000) - 1) * 1_000 }));
 }

@@ -1,124 +1,102 @@
-/** Generates a runnable, commented starter scenario from the metadata of a model. */
-import type { Model, ParamSpecs } from '../../kernel/api/model';
+/** Writes a new scenario with the setup of a bundled one. It states nothing about the run, so any edit keeps it true. */
 import { templateTitle } from '../changed-run';
-import { parseScenario } from '../parse/parse';
-import { runScenario } from '../run/run';
-import type { Outcome } from '../run/run';
-import { rangeOf, defaultValueSource } from './docs';
-import { analyzeText } from './draft';
-import { templateFaults } from './template-faults';
+import type { Draft } from '../edit/draft';
+import { entryLines, flowText, mergedRoot } from '../parse/standalone';
+import { entryAt, valueAt } from '../parse/yaml-tree';
+import type { Entry, MapTree } from '../parse/yaml-tree';
+import type { Expectation, Scenario } from '../scenario';
+import { suggestedFaults } from './template-faults';
 
-interface Start {
-  readonly params?: Readonly<Record<string, string>>;
-  /** An operation after the generated ones, and its description. */
-  readonly operation?: readonly [string, string];
-  /** A fault that changes the outcome, in a form that the search does not try. */
-  readonly fault?: string;
-}
+/** The keys that determine the run or its layout, apart from `params`, `nodes` and `faults`. */
+const SETUP_KEYS = [
+  'seed',
+  'regions',
+  'starts',
+  'network',
+  'clocks',
+  'disks',
+  'sessions',
+  'until',
+  'limits',
+  'story',
+  'linearization',
+  'workload',
+];
+/** The expectations that name a property. Some properties are checked only if an expectation names them. */
+const PROPERTY_KINDS: readonly Expectation['kind'][] = [
+  'violated',
+  'holds',
+  'linearizable',
+  'notLinearizable',
+  'session',
+  'notSession',
+  'isolation',
+  'notIsolation',
+];
+const MAX_EXPECTATIONS = 3;
+const MAX_INLINE_CHARS = 90;
 
-/** Overrides for the models whose defaults give no run in which one fault changes the outcome. */
-const STARTS: Readonly<Record<string, Start>> = {
-  // A fault can name the leader only if the leader is known.
-  raft: { params: { start: 'leader' } },
-  // The generals must decide before the run ends.
-  'two-generals': { params: { messengers: '2', firstNeeds: '1', secondNeeds: '1', dawn: '5s' } },
-  'logical-clocks': {
-    operation: ['{ at: 200ms, client: bob, op: post, args: { text: "reply" } }', 'Reply to the first post.'],
-  },
-  reachability: { fault: 'partition: { at: 2s, from: [berlin], to: [tokyo] }' },
-};
-
-/** Returns the text, with LF line endings. Faults and expectations are commented out, for the user to enable. */
-export function newScenarioText(model: Model, models: readonly Model[]): string {
-  const { scope, library } = analyzeText(`model: ${model.id}\n`, models);
-  const nodes = [...(scope.nodes ?? [])];
-  const runWith = (fault?: string): Outcome | undefined => {
-    const { scenario } = parseScenario(templateText(model, nodes, fault ? [`  - ${fault}`] : []), models);
-    return scenario && runScenario(scenario);
-  };
-  const { decisive, others } = templateFaults({ scope, library }, runWith, STARTS[model.id]?.fault);
-  return templateText(model, nodes, [
-    ...(decisive === undefined ? [] : [`  # - ${decisive} # changes the outcome`]),
-    ...others.map((fault) => `  # - ${fault}`),
-  ]);
-}
-
-function templateText(model: Model, nodes: readonly (readonly [string, string])[], faults: readonly string[]): string {
-  const { params, operation } = STARTS[model.id] ?? {};
-  const lines = [
-    ...comment(`${model.title}. ${model.summary}`),
-    ...comment(`Source: ${model.source}`),
+/** Returns the text, with LF line endings. `see` is its chapter note; without one, the note follows the run. */
+export function newScenarioText(original: Draft, see?: string): string {
+  const { scenario, models } = original;
+  const { model } = scenario.world;
+  const root = mergedRoot(original.text, original.files)!;
+  const setup = [
     'faultline: 1',
     `title: ${JSON.stringify(templateTitle(model))}`,
     `about: ${JSON.stringify(model.summary)}`,
-    `model: ${model.id}`,
-    '',
-    ...section(
-      'params',
-      '',
-      Object.entries(model.params).map(([name, spec]) => [
-        `${name}: ${params?.[name] ?? defaultValueSource(spec)}`,
-        `${spec.summary} (${rangeOf(spec)})`,
-      ]),
-    ),
-    'seed: 1 # determines every random choice',
-    '',
-    ...section(
-      'nodes',
-      '',
-      Object.entries(model.roles).map(([role, { names, summary }]) => [`${role}: [${names.join(', ')}]`, summary]),
-    ),
-    'network:',
-    '  latency: 10ms # or { uniform: [5ms, 15ms] }',
-    '',
-    ...section('workload', '- ', [...workload(model, nodes), ...(operation ? [operation] : [])]),
-    '# The faults to inject. Uncomment a line to try it.',
+    `model: ${model.id} # “Show Protocol…” lists its parameters, operations and invariants.`,
+    ...paramLines(root, scenario),
+    ...nodeLines(root, scenario),
+    ...SETUP_KEYS.flatMap((key) => entryAt(root, key) ?? []).flatMap(wrappedLines),
     'faults:',
-    ...faults,
-    'until: 10s',
-    '',
-    '# What a run should show; one in which something fails exits with status 1.',
-    'expect:',
-    ...model.invariants.flatMap(({ id, summary }) => [`  # - holds: ${id} # ${oneLine(summary)}`]),
-    `  # - event: { kind: ${Object.keys(model.messages).length > 0 ? 'lose' : 'crash'}, count: 1 }`,
-    'notes:',
-    '  # - at: { kind: violation }',
-    '  #   text: What to say about it.',
+    ...itemTexts(root, 'faults').map((fault) => `  - ${fault}`),
   ];
-  return `${lines.join('\n')}\n`;
+  const expectations = itemTexts(root, 'expect').filter((_, i) => PROPERTY_KINDS.includes(scenario.expect[i]!.kind));
+  return [
+    ...setup,
+    ...suggestionLines('Uncomment a fault to see how the protocol reacts.', suggestedFaults(setup.join('\n'), models)),
+    ...(expectations.length === 0 ? [] : ['expect:']),
+    ...suggestionLines('Uncomment a line to check it after each run.', expectations.slice(0, MAX_EXPECTATIONS)),
+    ...(see === undefined ? [] : ['notes:', `  - see: ${see}`]),
+    '',
+  ].join('\n');
 }
 
-function section(key: string, itemPrefix: string, rows: readonly (readonly [string, string])[]): string[] {
-  return rows.length === 0
-    ? []
-    : [`${key}:`, ...rows.map(([left, description]) => `  ${itemPrefix}${left} # ${oneLine(description)}`), ''];
+function paramLines(root: MapTree, { world: { model } }: Scenario): string[] {
+  const params = valueAt(root, 'params');
+  if (params?.kind !== 'map' || params.entries.length === 0) return [];
+  return [
+    'params:',
+    ...params.entries.map(({ key, value }) => `  ${key}: ${flowText(value)} # ${model.params[key]!.summary}`),
+  ];
 }
 
-/** Returns one workload item per operation, for the first node that can invoke it. */
-function workload(model: Model, nodes: readonly (readonly [string, string])[]): [string, string][] {
-  return Object.entries(model.operations).flatMap(([op, { role, args, summary }], i): [string, string][] => {
-    const client = nodes.find(([, each]) => each === role)?.[0];
-    return client === undefined
-      ? []
-      : [[`{ at: ${i === 0 ? '0s' : `${i * 200}ms`}, client: ${client}, op: ${op}${argsOf(args)} }`, summary]];
-  });
+/** Default nodes are written too, because a fault needs their names. */
+function nodeLines(root: MapTree, { world: { model, nodes } }: Scenario): string[] {
+  const written = entryAt(root, 'nodes');
+  if (written !== undefined) return wrappedLines(written);
+  const namesOf = (role: string): string[] => nodes.filter((node) => node.role === role).map(({ id }) => id);
+  const roles = Object.keys(model.roles).map((role) => `${role}: [${namesOf(role).join(', ')}]`);
+  return [`nodes: { ${roles.join(', ')} }`];
 }
 
-function argsOf(specs: ParamSpecs): string {
-  const entries = Object.entries(specs).map(([name, spec]) => `${name}: ${defaultValueSource(spec)}`);
-  return entries.length === 0 ? '' : `, args: { ${entries.join(', ')} }`;
+/** Writes a long map with one entry per line, and a list of maps with one item per line. */
+function wrappedLines(entry: Entry): string[] {
+  const { key, value } = entry;
+  const inline = flowText(value);
+  if (value.kind === 'map' && inline.length > MAX_INLINE_CHARS)
+    return [`${key}:`, ...value.entries.flatMap(wrappedLines).map((line) => `  ${line}`)];
+  return value.kind === 'list' && value.items[0]?.kind === 'map' ? entryLines(entry) : [`${key}: ${inline}`];
 }
 
-function comment(text: string): string[] {
-  const lines: string[] = [];
-  for (const word of oneLine(text).split(' ')) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + word.length < 100) lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(`# ${word}`);
-  }
-  return lines;
+/** Each fault and each expectation is a map with one entry, which needs no braces. */
+function itemTexts(root: MapTree, section: 'faults' | 'expect'): string[] {
+  const list = valueAt(root, section);
+  const items = list?.kind === 'list' ? list.items : [];
+  return items.flatMap((item) => (item.kind === 'map' ? item.entries : [])).flatMap(entryLines);
 }
 
-function oneLine(text: string): string {
-  return text.replace(/\s+/g, ' ').trim();
+function suggestionLines(heading: string, items: readonly string[]): string[] {
+  return items.length === 0 ? [] : [`  # ${heading}`, ...items.map((item) => `  # - ${item}`)];
 }

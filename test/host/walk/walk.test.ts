@@ -100,7 +100,7 @@ test.each<[string, Start, string, string[], WriteFailure?]>([
   ['the button edits a file that states no outcome', 'plain', 'lose keepButton', []],
   ['the button leaves a lesson as it is', 'own', 'try keepButton', ['scenario']],
   ['Keep writes a variant in a repository', 'plain', 'gitInit lose keepButton crash:9 save', ['scenario', 'scenario']],
-  ['Keep edits a new scenario', 'plain', 'newScenario lose:1 keep', ['scenario']],
+  ['Keep edits a new scenario', 'plain', 'newScenario lose keep', ['scenario']],
   ['Keep leaves the run of a variant as it is', 'plain', 'try variant open:1 lose keep', ['scenario', 'scenario']],
   ['a moved variant still extends its original', 'plain', 'try variant rename:2 rename:3', ['scenario']],
   ['Keep leaves a moved variant as it is', 'plain', 'try variant rename:2 open:1 lose keep', ['scenario', 'scenario']],

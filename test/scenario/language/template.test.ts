@@ -1,8 +1,9 @@
 // @module-tag slow
 /** Tests the features generated from model metadata: scenario templates, model pages and quick fixes. */
 import { describe, expect, test } from 'vitest';
-import type { Model } from '../../../src/kernel/api/model';
-import { MODELS, findModel } from '../../../src/models/registry';
+import { MODELS } from '../../../src/models/registry';
+import { BASIC_SCENARIOS, findTemplateSource } from '../../../src/notes/course/template-source';
+import { openDraft } from '../../../src/scenario/edit/draft';
 import { analyzeText } from '../../../src/scenario/language/draft';
 import { fixesFor } from '../../../src/scenario/language/fixes';
 import { expectationOffsets, outcomeTitle } from '../../../src/scenario/language/lenses';
@@ -11,64 +12,69 @@ import type { SymbolKind } from '../../../src/scenario/language/occurrences';
 import { newScenarioText } from '../../../src/scenario/language/template';
 import { parseScenario } from '../../../src/scenario/parse/parse';
 import { outcomeKey } from '../../../src/scenario/run/outcome-key';
-import { advance, runScenario, startRun } from '../../../src/scenario/run/run';
+import { runScenario } from '../../../src/scenario/run/run';
+import type { Outcome } from '../../../src/scenario/run/run';
 import { unmatchedProblems } from '../../../src/scenario/run/unmatched';
-import { find } from '../../../src/trace/match';
-import { nodeOf } from '../../../src/trace/trace';
+import type { Scenario } from '../../../src/scenario/scenario';
+import { matches } from '../../../src/trace/match';
+import { labelOf } from '../../../src/trace/trace';
 import { outlineOf as headingsOf } from '../../../src/notes/markdown/headings';
+import { bundledFiles, bundledGallery } from '../../bundled';
 import { quarterOf } from '../../sampling';
 
-const templates = new Map<Model, string>();
+const gallery = bundledGallery();
 
-function templateOf(model: Model): string {
-  if (!templates.has(model)) templates.set(model, newScenarioText(model, MODELS));
-  return templates.get(model)!;
+function templateOf(id: string): { text: string; original: Scenario } {
+  const { scenario, see } = findTemplateSource(gallery, id)!;
+  const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => path === scenario.path)!;
+  const opened = openDraft(text, MODELS, files);
+  if (!opened.ok) throw new Error(opened.message);
+  return { text: newScenarioText(opened.draft, see), original: opened.draft.scenario };
 }
 
-const traceOf = (text: string) => runScenario(parseScenario(text, MODELS).scenario!).trace;
+/** Runs a text that must have no error and no warning. */
+function runOf(text: string): Outcome & { scenario: Scenario } {
+  const { scenario, problems } = parseScenario(text, MODELS);
+  expect(problems, text).toEqual([]);
+  const outcome = runScenario(scenario!);
+  expect(unmatchedProblems(text, scenario!, outcome.trace).filter(({ severity }) => severity !== 'hint')).toEqual([]);
+  return { ...outcome, scenario: scenario! };
+}
 
-describe('scenario template', () => {
-  test.each(MODELS)('for $id parses without problems and runs', (model) => {
-    const text = templateOf(model);
-    const { scenario, problems } = parseScenario(text, MODELS);
-    expect(problems).toEqual([]);
-    const run = startRun(scenario!);
-    while (!advance(run, 50_000));
-    expect(run.trace.length).toBeGreaterThan(0);
-    for (const { id } of model.invariants) expect(text).toContain(`# - holds: ${id} #`);
+function behaviourOf({ trace }: Outcome): unknown {
+  return [outcomeKey(trace), matches(trace, { kind: 'send' }).map((event) => labelOf(trace, event))];
+}
+
+describe('a new scenario', () => {
+  test('has a source for each model, which is its basic scenario if it has one', () => {
+    const sources = MODELS.map(({ id }) => findTemplateSource(gallery, id)!.scenario);
+    expect(sources.map(({ model }) => model)).toEqual(MODELS.map(({ id }) => id));
+    expect(sources.map(({ id }) => id)).toEqual(expect.arrayContaining([...BASIC_SCENARIOS]));
   });
 
-  test.each(quarterOf(MODELS))('for $id starts with a fault that changes the outcome', (model) => {
-    const text = templateOf(model);
-    const enabled = text.replace(/# (- .* # changes the outcome)/, '$1');
-    expect(enabled).not.toBe(text);
-    expect(outcomeKey(traceOf(enabled))).not.toBe(outcomeKey(traceOf(text)));
-    expect(unmatchedProblems(enabled, parseScenario(enabled, MODELS).scenario!, traceOf(enabled))).toEqual([]);
+  test.each(quarterOf(MODELS))('for $id has a bundled run, no statement, and suggestions that work', ({ id }) => {
+    const { text, original } = templateOf(id);
+    const run = runOf(text);
+    const { world, about, verdict, expect: expectations, notes } = run.scenario;
+    expect({ ...world, title: '' }).toEqual({ ...original.world, title: '' });
+    expect([about, verdict, expectations, notes]).toEqual([world.model.summary, undefined, [], []]);
+    expect(text.split('\n').length).toBeLessThan(50);
+
+    const [faults = [], checks = []] = text.split('\nexpect:').map((part) => part.match(/# - .*/g) ?? []);
+    const enabled = (line: string): Outcome => runOf(text.replace(line, line.slice(2)));
+    expect(faults.length).toBeGreaterThan(0);
+    for (const line of faults) expect(behaviourOf(enabled(line)), line).not.toEqual(behaviourOf(run));
+    for (const line of checks) expect(enabled(line).expectations, line).toMatchObject([{ ok: true }]);
   });
 
-  test('for Raft starts with a leader, which its crash hits', () => {
-    const text = newScenarioText(findModel('raft')!, MODELS);
-    const trace = traceOf(text);
-    const elected = find(trace, { kind: 'state', role: 'leader' });
-    expect([trace.t[elected], /crash: \{ node: (\w+)/.exec(text)![1]]).toEqual([0, nodeOf(trace, elected)]);
+  test('from a variant has its merged setup and its chapter note', () => {
+    const { scenario } = runOf(templateOf('reply-lost-with-key').text);
+    expect(scenario.world).toMatchObject({ params: { idempotencyKey: true }, faults: [{ kind: 'lose' }] });
+    expect(scenario.notes.map(({ see, text }) => [see, text])).toEqual([[expect.stringMatching(/^ch8/), undefined]]);
   });
 
-  test.each(quarterOf(MODELS))('for $id stays valid when any one commented-out item is enabled', (model) => {
-    const text = templateOf(model);
-    const commented = text.split('\n').flatMap((line, i) => (/^ {2}# - \w+: /.test(line) ? [i] : []));
-    expect(commented.length).toBeGreaterThan(8);
-    for (const lineIndex of commented) {
-      const lines = text.split('\n');
-      lines[lineIndex] = lines[lineIndex]!.replace('# ', '');
-      const { problems } = parseScenario(lines.join('\n'), MODELS);
-      const isNote = lines[lineIndex]!.includes('- at:');
-      expect(
-        problems.filter(
-          ({ severity, message }) => severity === 'error' && !(isNote && message.includes('a note needs')),
-        ),
-        lines[lineIndex],
-      ).toEqual([]);
-    }
+  test('suggests a clock jump only to a protocol that reads the time of day', () => {
+    expect(['ntp', 'lease'].map((id) => templateOf(id).text.includes('# - clock:'))).toEqual([true, false]);
   });
 });
 

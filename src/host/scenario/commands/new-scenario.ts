@@ -1,25 +1,32 @@
-/** “New Scenario…”: copies a starter, opens a Mermaid diagram, or creates a commented scenario for a bundled protocol. */
+/** “New Scenario…”: copies a starter, opens a Mermaid diagram, or starts from the setup of a bundled scenario. */
 import { WorkspaceEdit, window, workspace } from 'vscode';
 import type { Uri } from 'vscode';
-import type { Model } from '../../../kernel/api/model';
-import { MODELS, findModel } from '../../../models/registry';
+import { MODELS } from '../../../models/registry';
+import type { GalleryScenario } from '../../../notes/course/gallery';
+import { findTemplateSource, sourceOfModel, sourceOfScenario } from '../../../notes/course/template-source';
+import type { TemplateSource } from '../../../notes/course/template-source';
 import type { SearchEntry } from '../../../notes/search/search-index';
+import { openDraft } from '../../../scenario/edit/draft';
 import { newScenarioText } from '../../../scenario/language/template';
 import { findStarter } from '../../../scenario/starters';
 import type { Starter } from '../../../scenario/starters';
 import { copyStarter } from '../../code/new-project';
+import { loadScenarioFiles } from '../../code/protocol-files';
 import { createScenario } from '../../documents/create-scenario';
+import { currentText } from '../../documents/extended-files';
+import { readText } from '../../files';
+import { uriOf } from '../../gallery';
 import type { Host } from '../../host';
 import { openSource } from '../../open';
 import { showSearchPick } from '../../search-pick';
 import { isBlankScenario } from '../open/open-scenario';
 import { openMermaid } from './open-mermaid';
-import { modelChoices, pickModel } from './pick-model';
+import { modelChoices } from './pick-model';
 import type { ModelChoice } from './pick-model';
 import { STARTER_ENTRIES } from './starter-choices';
 import { encodingObstacle } from '../../documents/encoding-guard';
 
-type Choice = ModelChoice & { readonly starter?: Starter };
+type Choice = ModelChoice & { readonly starter?: Starter; readonly scenario?: GalleryScenario };
 
 const MERMAID: Choice = {
   label: 'Step through my Mermaid diagram',
@@ -33,38 +40,61 @@ const MERMAID_ENTRY: SearchEntry<Choice> = {
   text: '',
 };
 
-/** Resolves to the URI of the opened file, or to undefined if cancelled. `argument` may be a model or starter id. */
+/**
+ * Resolves to the URI of the opened file, or to undefined if cancelled. `argument` may be the id of a starter, a model
+ * or a bundled scenario.
+ */
 export async function newScenario(host: Host, argument: unknown): Promise<Uri | undefined> {
-  const model = typeof argument === 'string' ? findModel(argument) : undefined;
-  if (model) return createFromModel(host, model);
   const starter = findStarter(argument);
   if (starter) return copyStarter(host, starter, starter.id);
-  const chosen = await pickStart(host);
-  if (chosen?.model) return createFromModel(host, chosen.model);
+  const named = typeof argument === 'string' ? findTemplateSource(await host.gallery(), argument) : undefined;
+  if (named) return createFrom(host, named);
+  const placeholder = 'Select a starter or a protocol, or search for a subject such as “write skew”';
+  const chosen = await pickStart(host, placeholder, [...STARTER_ENTRIES, MERMAID_ENTRY]);
   if (chosen?.starter) return copyStarter(host, chosen.starter);
-  return chosen === MERMAID ? openMermaid(host) : undefined;
+  if (chosen === MERMAID) return openMermaid(host);
+  const source = await sourceOf(host, chosen);
+  return source && createFrom(host, source);
 }
 
-function pickStart(host: Host): Promise<Choice | undefined> {
-  const leading: SearchEntry<Choice>[] = [...STARTER_ENTRIES, MERMAID_ENTRY];
+function pickStart(host: Host, placeholder: string, leading: SearchEntry<Choice>[]): Promise<Choice | undefined> {
   return showSearchPick<Choice, Choice>(
-    'Select a starter or a protocol, or search for a symptom such as “lost event”',
-    host.gallery().then((gallery) => modelChoices(gallery, leading)),
-    (choice) => (choice.model || choice.starter || choice === MERMAID ? choice : undefined),
+    placeholder,
+    host.gallery().then((gallery) => modelChoices(gallery, leading, scenarioChoice)),
+    (choice) => (choice.model || choice.scenario || choice.starter || choice === MERMAID ? choice : undefined),
   );
 }
 
-function createFromModel(host: Host, model: Model): Promise<Uri | undefined> {
-  const text = newScenarioText(model, MODELS);
-  return createScenario(host, { name: `${model.id}.scenario.yaml`, text: () => text, showsText: true });
+function scenarioChoice(scenario: GalleryScenario): Choice {
+  return { label: scenario.title, description: scenario.model, detail: scenario.about, alwaysShow: true, scenario };
 }
 
-/** Fills an empty scenario with the template of a chosen protocol, and shows its source. */
+async function sourceOf(host: Host, choice: Choice | undefined): Promise<TemplateSource | undefined> {
+  if (choice?.scenario) return sourceOfScenario(choice.scenario);
+  return choice?.model && sourceOfModel(await host.gallery(), choice.model.id);
+}
+
+async function createFrom(host: Host, source: TemplateSource): Promise<Uri | undefined> {
+  const text = await templateOf(source);
+  return createScenario(host, { name: `${source.name}.scenario.yaml`, text: () => text, showsText: true });
+}
+
+async function templateOf({ scenario, see }: TemplateSource): Promise<string> {
+  const uri = uriOf(scenario);
+  const text = await readText(uri);
+  const loaded = await loadScenarioFiles(uri, text, currentText);
+  const opened = openDraft(text, MODELS, loaded?.files);
+  if (!opened.ok) throw new Error(`${scenario.path} cannot be read: ${opened.message}`);
+  return newScenarioText(opened.draft, see);
+}
+
+/** Fills an empty scenario with the template of a chosen protocol or bundled scenario, and shows its source. */
 export async function insertTemplate(host: Host, uri: Uri): Promise<void> {
-  const model = await pickModel(host, undefined, 'Select the protocol of this scenario');
+  const source = await sourceOf(host, await pickStart(host, 'Select the protocol of this scenario', []));
+  if (source === undefined) return;
+  const template = await templateOf(source);
   const document = await workspace.openTextDocument(uri);
-  if (!model || !isBlankScenario(document.getText())) return;
-  const template = newScenarioText(model, MODELS);
+  if (!isBlankScenario(document.getText())) return;
   const obstacle = await encodingObstacle(document, template);
   if (obstacle !== undefined) return void window.showWarningMessage(`The scenario was not changed: ${obstacle}.`);
   const edit = new WorkspaceEdit();

@@ -4,7 +4,7 @@ import type { QuickPickItem } from 'vscode';
 import type { Model } from '../../../kernel/api/model';
 import { MODELS, findModel } from '../../../models/registry';
 import { chaptersOf } from '../../../notes/course/chapters';
-import type { Gallery } from '../../../notes/course/gallery';
+import type { Gallery, GalleryScenario } from '../../../notes/course/gallery';
 import { createScenarioSearch, noScenarioText } from '../../../notes/search/scenarios';
 import type { SearchEntry } from '../../../notes/search/search-index';
 import type { Host } from '../../host';
@@ -19,10 +19,14 @@ export async function pickModel(host: Host, argument: unknown, placeHolder: stri
   return named ?? showSearchPick(placeHolder, host.gallery().then(modelChoices), ({ model }) => model);
 }
 
-/** Lists and searches the protocols. The items of `leading` precede them. */
+/**
+ * Lists and searches the protocols. The items of `leading` precede them. Without `scenarioChoice`, a matching scenario
+ * is listed as its protocol.
+ */
 export function modelChoices<T extends QuickPickItem = never>(
   gallery: Gallery,
   leading: readonly SearchEntry<T>[] = [],
+  scenarioChoice?: (scenario: GalleryScenario) => T,
 ): SearchChoices<T | ModelChoice> {
   const choiceById = new Map(MODELS.map((model) => [model.id, choiceOf(model)]));
   const entries = MODELS.map((model) => ({
@@ -36,7 +40,7 @@ export function modelChoices<T extends QuickPickItem = never>(
     all: [...leading.map(({ item }) => item), ...byChapter(gallery)],
     search(query) {
       const matches = searchScenarios(query).flatMap((each) =>
-        'label' in each ? [each] : (choiceById.get(each.model) ?? []),
+        'label' in each ? [each] : (scenarioChoice?.(each) ?? choiceById.get(each.model) ?? []),
       );
       const found = [...withLabelPrefix<T | ModelChoice>([...leading, ...entries], query), ...matches];
       return found.length > 0 ? [...new Set(found)] : [{ label: noScenarioText(query), alwaysShow: true }];

@@ -1,0 +1,32 @@
+/** `faultline new` with a bundled scenario or protocol: writes the same file as “New Scenario…”. */
+import { nearest } from '../../base/suggest';
+import { MODELS } from '../../models/registry';
+import { findTemplateSource } from '../../notes/course/template-source';
+import { openDraft } from '../../scenario/edit/draft';
+import { newScenarioText } from '../../scenario/language/template';
+import { STARTERS } from '../../scenario/starters';
+import { bundledPath, gallery } from '../bundled';
+import { scenarioFileAccess } from '../files-around';
+import { inputError } from '../io';
+import type { ExitStatus, Io } from '../io';
+import { joinPath } from '../paths';
+import { writeMissingFiles } from '../project-folder';
+import { readUtf8Sync } from '../read-files';
+
+export async function newScenario(name: string, from: string, folder: string, io: Io): Promise<ExitStatus> {
+  const source = findTemplateSource(gallery(), from);
+  if (source === undefined) return reportUnknownSource(from, io);
+  const path = bundledPath(source.scenario.path);
+  const opened = openDraft(readUtf8Sync(path), MODELS, scenarioFileAccess({ path, displayPath: path }));
+  if (!opened.ok) throw new Error(`${path} cannot be read: ${opened.message}`);
+  const file = `${name}.scenario.yaml`;
+  const last = `Edit it, and see its run with: faultline explain ${joinPath(folder, file)}`;
+  return writeMissingFiles(folder, new Map([[file, newScenarioText(opened.draft, source.see)]]), { last }, io);
+}
+
+function reportUnknownSource(from: string, io: Io): ExitStatus {
+  const starters = STARTERS.map(({ id }) => id);
+  const ids = [...STARTERS, ...MODELS, ...gallery().scenarios].map(({ id }) => id);
+  const valid = `${starters.join(', ')}, or an id from \`faultline scenarios\` or \`faultline models\``;
+  return inputError(io, `--from cannot be "${from}"; valid: ${valid}`, nearest(from, ids));
+}
