@@ -3,7 +3,8 @@
  * return every problem that they find and do not throw.
  */
 export interface Problem {
-  readonly severity: 'error' | 'warning';
+  /** A hint describes valid input that may not do what its author expects. */
+  readonly severity: 'error' | 'warning' | 'hint';
   /** From 1, in UTF-16 code units; the end is exclusive. */
   readonly line: number;
   readonly column: number;

@@ -5,6 +5,7 @@ import { PREDICTIONS } from '../notes/predictions/all';
 import { lessonTextOf } from '../notes/course/lessons';
 import { originalsOf } from '../notes/course/namesake';
 import { puzzleOfScenario } from '../puzzles/catalogue';
+import { unmatchedProblems } from '../scenario/run/unmatched';
 import type { Article, Html, Page } from './deck';
 import { OmittedFileError, PageError } from './run/embed-run';
 import type { Environment, LoadedRun } from './environment';
@@ -91,6 +92,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       const originals =
         draft &&
         originalsOf(environment.gallery, address === undefined ? '' : environment.nameOf(address), draft.scenario);
+      for (const warning of runWarnings(loaded, name)) if (!warnings.includes(warning)) warnings.push(warning);
       const written = options.questions ?? [];
       const questions =
         written.length > 0 ? written : predictionQuestions(bundled && PREDICTIONS.get(bundled.id), trace);
@@ -165,6 +167,14 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     }
     furtherExecutions.set(firstId, built);
   }
+}
+
+/** Returns the warnings of a scenario's run, such as a fault without effect or a hidden verdict. */
+function runWarnings({ draft, trace }: LoadedRun, pageName: string): string[] {
+  const problems = draft === undefined ? [] : unmatchedProblems(draft.text, draft.scenario, trace);
+  return problems
+    .filter(({ severity }) => severity === 'warning')
+    .map(({ line, message }) => `Scenario “${pageName}”, line ${line}: ${message}`);
 }
 
 function placeholderText(error: PageError): string {

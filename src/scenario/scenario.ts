@@ -145,7 +145,7 @@ export const FAILURE_KINDS: readonly Expectation['kind'][] = [
 
 /** The scenario's sentence about its failure or its remedy. */
 interface ScenarioVerdict extends SentenceFlags {
-  /** Default: the event of the first failure in `expect`. */
+  /** Default: the event of the first failure in `expect`, or else the first violation. */
   readonly at: EventRule | undefined;
   readonly text: string;
   readonly result?: string;
@@ -154,6 +154,9 @@ interface ScenarioVerdict extends SentenceFlags {
   /** The run that the sentence was written for. A copy of the scenario with another setup does not show it. */
   readonly setup: Omit<WorldSpec, 'model'>;
   readonly expect: readonly Expectation[];
+  /** Whether `verdict.setup` proves that the sentence was stored for this setup. */
+  readonly hasSetupHash: boolean;
+  readonly span: Span;
 }
 
 /** A picture above the diagram, or in its place. */
@@ -206,6 +209,8 @@ export interface Scenario {
   readonly world: WorldSpec;
   /** Source span of each fault in `world`. */
   readonly faultSpans: readonly Span[];
+  /** Source span of each entry of `clocks`, by node. */
+  readonly clockSpans?: readonly { readonly node: string; readonly span: Span }[];
   /** Source span of each workload item in `world`. */
   readonly workloadSpans: readonly Span[];
   readonly expect: readonly Expectation[];
@@ -213,6 +218,8 @@ export interface Scenario {
   readonly sessions?: Sessions;
   readonly notes: readonly ScenarioNote[];
   readonly verdict?: ScenarioVerdict | undefined;
+  /** The span of `verdict.setup`, if that is the hash of another setup. `verdict` is then absent. */
+  readonly staleVerdictSpan?: Span;
   readonly labels?: readonly ScenarioLabel[];
   readonly labelSpans?: readonly Span[];
   readonly panels?: PanelsSpec;

@@ -21,6 +21,8 @@ export interface EffectOrder {
 }
 
 export interface Lesson {
+  /** Returns the reason why the run does not show the verdict of its scenario. */
+  hiddenVerdictReason?(): string | undefined;
   /** Whether the run has reached its end, and has checked these invariants. */
   hasChecked?(invariants: readonly string[]): boolean;
   order?(): EffectOrder | undefined;

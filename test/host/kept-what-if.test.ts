@@ -11,6 +11,7 @@ import type { Draft } from '../../src/scenario/edit/draft';
 import type { Gesture } from '../../src/scenario/edit/gesture';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { hashOf, runScenario } from '../../src/scenario/run/run';
+import { unmatchedFaults, unmatchedProblems } from '../../src/scenario/run/unmatched';
 import type { Scenario } from '../../src/scenario/scenario';
 import { sentenceOf } from '../../src/trace/lesson';
 import { find } from '../../src/trace/match';
@@ -55,8 +56,10 @@ async function keep(original: Opened, plans: readonly Plan[], isExtended = false
     ...files,
     at: files.at.replace(link, content.name),
   });
+  expect(problems, content.text).toEqual([]);
+  const ofRun = unmatchedProblems(content.text, scenario!, runScenario(scenario!).trace);
   expect(
-    problems.filter(({ severity }) => severity === 'error'),
+    ofRun.filter(({ severity }) => severity !== 'hint'),
     content.text,
   ).toEqual([]);
   return { ...content, shownRun: eventsOf(draft.scenario), scenario: scenario! };
@@ -178,6 +181,13 @@ test.each(['reply-lost-with-key', 'lease-pause', 'commit-all-yes', 'list-in-plac
     );
   },
 );
+
+test.each([true, false])('a variant whose change prevents a fault has no warning (extends: %s)', async (isExtended) => {
+  const loseRequest: Plan = (_, trace) => ({ do: 'lose', event: firstSend(trace, 'Charge') });
+  const { scenario } = await keep(await openBundled('reply-lost'), [param('retries', 0), loseRequest], isExtended);
+  const { trace } = runScenario(scenario);
+  expect([unmatchedFaults(scenario, trace).length, sentenceOf(trace)?.text]).toEqual([1, scenario.verdict!.text]);
+});
 
 test('a kept remedy has the bundled sentence in green, the section of the remedy, and a link to the original', async () => {
   const original = await openBundled('reply-lost');

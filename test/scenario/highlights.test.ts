@@ -59,7 +59,7 @@ test('the highlight of a verdict gets a warning only if the run shows that verdi
   const { problems, trace } = run(text);
   expect(problems).toMatchObject([{ severity: 'warning', line: 5 }]);
   expect(sentenceOf(trace)).not.toHaveProperty('highlight');
-  expect(run(`${text}faults: []`).problems).toEqual([]);
+  expect(run(`${text}faults: []`).problems).toMatchObject([{ code: 'hidden-verdict' }]);
 });
 
 test('a phrase that the text lacks gets a warning', () => {

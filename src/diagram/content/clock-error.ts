@@ -65,6 +65,13 @@ export function clockErrorAt(scene: ClockScene, node: number, event: number): Cl
   return { text: isCompared ? 'clock correct' : '', shortText: '', isWrong: false };
 }
 
+/** Whether a node's wall clock has an offset at some time. Its monotonic clock does not share that offset. */
+export function hasClockOffset({ info, tracks }: ClockScene, node: number): boolean {
+  const changes = tracks.of(clockErrors.id, node);
+  for (let k = 0; k < changes.length; k++) if (changes.value(k) !== 0) return true;
+  return (declaredClock(info.header, node).offset ?? 0) !== 0;
+}
+
 function rateText(ppm: number): string {
   return ppm < 1_000 ? `${Number(ppm.toPrecision(3))} ppm` : `${Number((ppm / 1e4).toPrecision(3))}%`;
 }

@@ -9,7 +9,7 @@ import type { ReadingBounds } from '../../trace/clocks/bounds';
 import { computedTexts } from '../../trace/clocks/labels';
 import { KIND } from '../../trace/trace';
 import type { EventDetails } from '../../trace/trace';
-import { hasClockErrors } from './clock-error';
+import { hasClockErrors, hasClockOffset } from './clock-error';
 import { isHidden } from '../structure/rows';
 import { isTimed } from '../scene/scene';
 import type { Scene } from '../scene/scene';
@@ -99,6 +99,21 @@ function isLeaseCheck({ columns: { cause, kind, node, nodes }, info }: Scene, re
   return kind[cause[reading]!] === KIND.invoke && Object.hasOwn(info.header.show?.leases ?? {}, role);
 }
 
+/** In a lane's head, “clock” is the wall clock. A lease check uses that word only while both clocks agree. */
+function clockName(scene: Scene, { event, detail }: Reading): string {
+  if (detail.clock === 'wall') return 'clock';
+  if (!isLeaseCheck(scene, event)) return String(detail.clock);
+  const differs = hasClockOffset(scene, scene.columns.node[event]!) || followsRestart(scene, event);
+  return differs ? String(detail.clock) : 'clock';
+}
+
+/** A restart resets the monotonic clock. */
+function followsRestart({ columns }: Scene, event: number): boolean {
+  const statuses = columns.statusOf(columns.node[event]!);
+  for (let k = statuses.before(event) - 1; k >= 0; k--) if (columns.kind[statuses.at(k)] === KIND.restart) return true;
+  return false;
+}
+
 /** Rounds a time to the digits that tell it apart from the other readings of a story. */
 function roundedText({ detail }: Reading, all: readonly Reading[]): string {
   const us = detail.reading;
@@ -143,7 +158,7 @@ export function recordedCardsIn(scene: Scene, range: StripRange): readonly CardC
         ),
       );
     } else {
-      const name = detail.clock === 'wall' || isLeaseCheck(scene, event) ? 'clock' : String(detail.clock);
+      const name = clockName(scene, reading);
       const text = isWhole
         ? `${name} ${roundedText(reading, readings)}`
         : `${detail.clock === 'wall' ? '' : `${name} `}${readingText(detail)}`;

@@ -20,10 +20,9 @@ export function toDiagnostic(problem: Problem): Diagnostic {
 
 /** A problem in an extended file also links to that file, whose URI `resolveUri` returns. */
 export function diagnosticOf(problem: Problem, resolveUri: (path: string) => Uri | undefined): Diagnostic {
-  const severity = problem.severity === 'error' ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning;
   const { inFile } = problem;
   const message = inFile === undefined ? problem.message : `In ${inFile.file}, line ${inFile.line}: ${problem.message}`;
-  const diagnostic = new Diagnostic(rangeOf(problem), message, severity);
+  const diagnostic = new Diagnostic(rangeOf(problem), message, severityOf(problem));
   const uri = inFile && resolveUri(inFile.file);
   if (uri)
     diagnostic.relatedInformation = [
@@ -54,6 +53,12 @@ export function quickFixes(problemsOf: (document: TextDocument) => readonly Prob
 }
 
 export const QUICK_FIX_KINDS = [CodeActionKind.QuickFix];
+
+/** The Problems view omits `DiagnosticSeverity.Hint`, so a hint is reported as information. */
+function severityOf({ severity }: Problem): DiagnosticSeverity {
+  if (severity === 'hint') return DiagnosticSeverity.Information;
+  return severity === 'error' ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning;
+}
 
 function fix(document: TextDocument, diagnostic: Diagnostic, suggestion: string): CodeAction {
   const action = new CodeAction(`Did you mean “${suggestion}”?`, CodeActionKind.QuickFix);

@@ -10,6 +10,7 @@ import { oneLine } from '../../base/text';
 export interface Report {
   error(code: string, span: Span, message: string, suggestion?: string): void;
   warn(code: string, span: Span, message: string, suggestion?: string): void;
+  hint(code: string, span: Span, message: string): void;
   readonly hasErrors: boolean;
   /** The extended files that have been included, in order. */
   readonly included: readonly Included[];
@@ -29,7 +30,7 @@ export interface Report {
 const SYNTAX_CODES: ReadonlySet<string> = new Set(['yaml', 'alias', 'tag', 'duplicate-key', 'too-deep', 'too-large']);
 
 interface Entry {
-  readonly severity: 'error' | 'warning';
+  readonly severity: Problem['severity'];
   readonly code: string;
   readonly span: Span;
   readonly message: string;
@@ -49,6 +50,7 @@ export function createReport(text: string, alreadyIncluded: readonly Included[] 
   return {
     error: (code, span, message, suggestion) => add('error', code, span, message, suggestion),
     warn: (code, span, message, suggestion) => add('warning', code, span, message, suggestion),
+    hint: (code, span, message) => add('hint', code, span, message),
     get hasErrors() {
       return entries.some((entry) => entry.severity === 'error');
     },
@@ -78,6 +80,7 @@ export function createReport(text: string, alreadyIncluded: readonly Included[] 
 export const SILENT: Report = {
   error: () => undefined,
   warn: () => undefined,
+  hint: () => undefined,
   hasErrors: false,
   problems: () => [],
   included: [],

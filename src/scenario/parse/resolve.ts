@@ -81,6 +81,8 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
     workloadSpans: world.workload.map((_, i) => spanOf(root, 'workload', i)),
     expect,
     ...(verdict && { verdict: verdictOf(verdict, valueAt(root, 'verdict') ?? root, world, expect) }),
+    ...(verdict !== value.verdict && { staleVerdictSpan: (valueAt(valueAt(root, 'verdict'), 'setup') ?? root).span }),
+    ...(value.clocks && { clockSpans: clockSpansOf(valueAt(root, 'clocks')) }),
     ...(value.labels && {
       labels: value.labels.filter((label) => label !== undefined),
       labelSpans: value.labels.flatMap((label, i) => (label === undefined ? [] : spanOf(root, 'labels', i))),
@@ -103,8 +105,12 @@ function layoutHintsOf({ story, lanes, icons }: ScenarioValue): Pick<Scenario, '
   };
 }
 
+function clockSpansOf(clocks: Tree | undefined): NonNullable<Scenario['clockSpans']> {
+  return clocks?.kind === 'map' ? clocks.entries.map(({ key, keySpan }) => ({ node: key, span: keySpan })) : [];
+}
+
 function verdictOf(
-  { at, text, result, background, highlight, remedy, neutral }: NonNullable<ScenarioValue['verdict']>,
+  { at, text, result, background, highlight, remedy, neutral, setup: hash }: NonNullable<ScenarioValue['verdict']>,
   tree: Tree,
   { model: _model, ...setup }: WorldSpec,
   expect: readonly Expectation[],
@@ -115,6 +121,8 @@ function verdictOf(
     ...(result !== undefined && { result: oneLine(result) }),
     ...(background && { background: background.map((rule) => ({ ...rule }) as EventRule) }),
     ...(highlight && { highlight: highlightOf(highlight, tree) }),
+    hasSetupHash: hash !== undefined,
+    span: (valueAt(tree, 'text') ?? tree).span,
     isFailure: remedy === false || at === undefined,
     ...(neutral === true && { isNeutral: true }),
     setup,

@@ -16,7 +16,13 @@ import { endFaults } from './faults-ended';
 import { findEffectOrder, linearizabilitySentence } from './linearization';
 import { sentenceAfter, findRecoveries, violationsOf } from './recovery';
 import { uncheckedInvariants } from './unchecked';
-import { bundledRemedySentence, findSentence, laterExpectedViolation, resultsIfMet } from './verdict';
+import {
+  bundledRemedySentence,
+  laterExpectedViolation,
+  meetsExpectations,
+  placeVerdict,
+  verdictSentence,
+} from './verdict';
 
 /** Panels index the whole run in one piece, so a longer run has none. */
 const MAX_PANEL_EVENTS = 50_000;
@@ -26,8 +32,19 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
   const { verdict, panels, expect, showsLinearization } = scenario;
   const recoveries = onceOver((trace) => findRecoveries(world.spec, trace));
   const order = onceOver((trace) => showsLinearization && findEffectOrder(world.spec.model, trace));
+  const placement = onceOver((trace) => placeVerdict(scenario, world, trace));
   const sentence = onceOver(readSentence);
-  return { recoveries, order, sentence, panels: onceOver(readPanels), hasChecked };
+  return { recoveries, order, sentence, panels: onceOver(readPanels), hasChecked, hiddenVerdictReason };
+
+  function hiddenVerdictReason(): string | undefined {
+    const placed = placement();
+    return placed && 'reason' in placed ? placed.reason : undefined;
+  }
+
+  function ownSentence(trace: Trace): Sentence | undefined {
+    const placed = placement();
+    return placed && 'event' in placed ? verdictSentence(verdict!, scenario.notes, trace, placed.event) : undefined;
+  }
 
   function hasChecked(invariants: readonly string[]): boolean {
     const unchecked = uncheckedInvariants(world);
@@ -35,7 +52,7 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
   }
 
   function readSentence(trace: Trace): Sentence | undefined {
-    const written = findSentence(scenario, world, trace) ?? bundledRemedySentence(world, trace);
+    const written = ownSentence(trace) ?? bundledRemedySentence(world, trace);
     if (written !== undefined) return written;
     const hasLastingViolation = violationsOf(trace).length > recoveries()!.length;
     const notLinearizable = hasLastingViolation ? undefined : linearizabilitySentence(scenario, trace);
@@ -57,7 +74,7 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
   }
 
   function readPanelsOf(spec: PanelsSpec, trace: Trace): PanelsData | undefined {
-    if (spec.is === 'frames') return readFrames(spec, trace, resultsIfMet(expect, world, trace) !== undefined);
+    if (spec.is === 'frames') return readFrames(spec, trace, meetsExpectations(expect, world, trace));
     return spec.is === 'runs' ? readRuns(spec, world.spec, trace) : readChart(spec, world.spec, trace);
   }
 

@@ -10,10 +10,12 @@ import { KIND } from '../../trace/trace';
 import type { EventDetails, Trace } from '../../trace/trace';
 import type { Problem } from '../../base/problem';
 import { createReport } from '../parse/report';
-import type { Scenario } from '../scenario';
+import type { Report } from '../parse/report';
+import type { Scenario, Span } from '../scenario';
 import { durationLiteral } from '../schema/units';
 import { highlightWarnings } from './highlight';
 import { labelWarnings } from './labels';
+import { unreadClocks } from './unread-clocks';
 
 export interface Unmatched {
   /** Zero-based index of the fault in the file. */
@@ -31,14 +33,35 @@ export function unmatchedFaults({ world: { faults } }: Scenario, trace: Trace): 
   return [...missed].sort((a, b) => a[0] - b[0]).map(([fault, message]) => ({ fault, message }));
 }
 
-/** Reports the faults, highlights and labels without effect as `matched-nothing` warnings in the scenario text. */
+/** Reports the faults, clocks, highlights, labels and the verdict that have no effect on the run or its diagram. */
 export function unmatchedProblems(text: string, scenario: Scenario, trace: Trace): readonly Problem[] {
   const report = createReport(text, scenario.extended);
-  for (const { fault, message } of unmatchedFaults(scenario, trace))
-    report.warn('matched-nothing', scenario.faultSpans[fault]!, message);
-  for (const { span, message } of [...highlightWarnings(scenario, trace), ...labelWarnings(scenario, trace)])
-    report.warn('matched-nothing', span, message);
+  if (!isAsKept(scenario)) {
+    for (const { fault, message } of unmatchedFaults(scenario, trace))
+      report.warn('matched-nothing', scenario.faultSpans[fault]!, message);
+    for (const { span, message } of labelWarnings(scenario, trace)) report.warn('matched-nothing', span, message);
+  }
+  for (const { span, message } of highlightWarnings(scenario, trace)) report.warn('matched-nothing', span, message);
+  for (const { span, message } of unreadClocks(scenario, trace)) report.hint('unread-clock', span, message);
+  reportHiddenVerdict(report, scenario, trace);
   return report.problems();
+}
+
+/**
+ * A what-if can prevent the message that a fault or a label of its original selects, which is no mistake. The hash of
+ * the setup does not cover a user's code.
+ */
+function isAsKept({ verdict, world }: Scenario): boolean {
+  return verdict?.hasSetupHash === true && world.model.sources === undefined;
+}
+
+function reportHiddenVerdict(report: Report, { verdict, staleVerdictSpan }: Scenario, trace: Trace): void {
+  const warn = (span: Span, reason: string): void =>
+    report.warn('hidden-verdict', span, `the verdict is not shown: ${reason}`);
+  if (staleVerdictSpan !== undefined)
+    warn(staleVerdictSpan, 'it was stored for another setup. Remove the verdict, or keep a new variant');
+  const reason = trace.lesson?.hiddenVerdictReason?.();
+  if (verdict !== undefined && reason !== undefined) warn(verdict.span, reason);
 }
 
 interface PendingRule {

@@ -12,29 +12,73 @@ import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { bundledRemedyOf } from '../bundled-remedy';
 import { bundledSentence } from '../bundled-verdict';
+import { includedAt } from '../parse/locations';
 import { FAILURE_KINDS } from '../scenario';
 import type { Expectation, Scenario, ScenarioNote } from '../scenario';
 import { startJudging } from './expect';
 import type { ExpectationResult } from './expect';
 import { uncheckedInvariants } from './unchecked';
+import { unmatchedFaults } from './unmatched';
 import { findHighlight } from './highlight';
 
 /** The budget of one expectation, about 0.2 s. An expectation that needs more does not support a verdict. */
 const MAX_SLICES = 100;
 const STEPS_PER_SLICE = 2_000;
 
-export function findSentence({ verdict, notes }: Scenario, world: World, trace: Trace): Sentence | undefined {
-  if (verdict === undefined) return undefined;
-  const { at, text, result, isFailure, setup, expect } = verdict;
-  if (world.over?.reason === 'limit' || world.over?.error !== undefined) return undefined;
+type Verdict = NonNullable<Scenario['verdict']>;
+
+/** The event of a verdict, or the reason why the run does not show it. */
+type Placement = { readonly event: number } | { readonly reason: string };
+
+const COLOUR_ADVICE = '"remedy: false" for a failure, or "neutral: true" for a trade-off';
+
+/** Returns undefined without a verdict, and for a what-if or an experiment, which has another setup. */
+export function placeVerdict(scenario: Scenario, world: World, trace: Trace): Placement | undefined {
+  const { verdict } = scenario;
+  if (verdict === undefined || world.over?.error !== undefined) return undefined;
   const { model: _model, ...actual } = world.spec;
-  if (!deepEqual(actual as unknown as Plain, setup as unknown as Plain)) return undefined;
-  if (!isFailure && hasUnexpectedViolation(trace, expect)) return undefined;
-  const results = resultsIfMet(expect, world, trace);
-  if (results === undefined) return undefined;
+  if (!deepEqual(actual as unknown as Plain, verdict.setup as unknown as Plain)) return undefined;
+  if (world.over?.reason === 'limit') return { reason: 'the run stops at its limit' };
+  if (hasLostItsFault(scenario, verdict, trace))
+    return { reason: 'a fault of this variant has no effect, so the sentence may describe another run' };
+
+  const unexpected = verdict.isFailure ? undefined : unexpectedViolation(trace, verdict.expect);
+  if (unexpected !== undefined)
+    return { reason: `the run violates "${unexpected}". If the sentence describes this run, add "remedy: false"` };
+
+  const placement = findEvent(verdict, world, trace);
+  if ('event' in placement || kindOfFlags(verdict) !== 'remedy') return placement;
+  return { reason: `${placement.reason}. The sentence will be green, unless you add ${COLOUR_ADVICE}` };
+}
+
+function findEvent({ at, expect }: Verdict, world: World, trace: Trace): Placement {
+  const results = leadingMetResults(expect, world, trace);
+  if (results.length < expect.length)
+    return { reason: `the run does not confirm item ${results.length + 1} of "expect"` };
+  if (at !== undefined) {
+    const event = find(trace, at);
+    return event >= 0 ? { event } : { reason: '"at" matches no event of this run' };
+  }
   const expectedFailure = results[expect.findIndex(({ kind }) => FAILURE_KINDS.includes(kind))];
-  const event = at === undefined ? (expectedFailure?.event ?? -1) : find(trace, at);
-  if (event < 0) return undefined;
+  const event = expectedFailure?.event ?? find(trace, { kind: 'violation' });
+  if (event >= 0) return { event };
+  return { reason: `the run has no violation to mark. Select an event with "at", and add ${COLOUR_ADVICE}` };
+}
+
+/**
+ * An edit of the original changes the run of a variant. Without a hash of the setup, the evidence is a fault that was
+ * written in the same variant as the verdict, and has no effect.
+ */
+function hasLostItsFault(scenario: Scenario, { hasSetupHash, span }: Verdict, trace: Trace): boolean {
+  const { extended = [], faultSpans } = scenario;
+  const file = includedAt(extended, span.start);
+  const isInVariant = file !== extended.at(-1);
+  if (hasSetupHash || !isInVariant) return false;
+  return unmatchedFaults(scenario, trace).some(({ fault }) => includedAt(extended, faultSpans[fault]!.start) === file);
+}
+
+export function verdictSentence(verdict: Verdict, notes: Scenario['notes'], trace: Trace, event: number): Sentence {
+  const { text, result } = verdict;
   const noted = notes
     .flatMap((note) => (note.at === undefined ? [] : find(trace, note.at)))
     .filter((each) => each >= 0);
@@ -75,24 +119,24 @@ export function laterExpectedViolation(expect: readonly Expectation[], trace: Tr
   return { event, text: (displayedDetail(trace, event) as EventDetails['violation']).detail, kind: 'failure' };
 }
 
-/** Returns the result of each expectation, or undefined unless the run meets them all. */
-export function resultsIfMet(
-  expect: readonly Expectation[],
-  world: World,
-  trace: Trace,
-): ExpectationResult[] | undefined {
+export function meetsExpectations(expect: readonly Expectation[], world: World, trace: Trace): boolean {
+  return leadingMetResults(expect, world, trace).length === expect.length;
+}
+
+/** Returns the results of the expectations before the first unmet one. */
+function leadingMetResults(expect: readonly Expectation[], world: World, trace: Trace): ExpectationResult[] {
   const unchecked = uncheckedInvariants(world);
   const results: ExpectationResult[] = [];
   for (const expectation of expect) {
     const job = startJudging(expectation, trace, unchecked);
     for (let slice = 0; slice < MAX_SLICES; slice++) if (job.advance(STEPS_PER_SLICE)) break;
-    if (job.verdict?.ok !== true) return undefined;
+    if (job.verdict?.ok !== true) break;
     results.push(job.verdict);
   }
   return results;
 }
 
-function hasUnexpectedViolation(trace: Trace, expect: readonly Expectation[]): boolean {
+function unexpectedViolation(trace: Trace, expect: readonly Expectation[]): string | undefined {
   const expected = new Set(
     expect.flatMap((each) => {
       if (each.kind === 'event') return each.rule.kind === 'violation' ? [each.rule.name] : [];
@@ -100,6 +144,6 @@ function hasUnexpectedViolation(trace: Trace, expect: readonly Expectation[]): b
     }),
   );
   for (let i = 0; i < trace.length; i++)
-    if (trace.kind[i] === KIND.violation && !expected.has(labelOf(trace, i))) return true;
-  return false;
+    if (trace.kind[i] === KIND.violation && !expected.has(labelOf(trace, i))) return labelOf(trace, i);
+  return undefined;
 }

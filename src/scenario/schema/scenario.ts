@@ -18,7 +18,6 @@ import { checkReadCondition, readCondition } from './reads';
 import { faults } from './faults';
 import { EXTEND_PATTERN } from '../parse/base-path';
 import { CODE_PATH_PATTERN } from '../parse/extend';
-import { FAILURE_KINDS } from '../scenario';
 import { exploration } from './explore';
 import {
   MAX_ABOUT_CHARS,
@@ -277,7 +276,10 @@ const verdict = record(
       text(MAX_RESULT_CHARS),
       'The effect in a few words, for the ring. Default: the end of "text", after ", so".',
     ),
-    at: optional(eventRule, 'The decisive event. Without it, the sentence describes the first violation in "expect".'),
+    at: optional(
+      eventRule,
+      'The decisive event. The sentence is then green, unless you set "remedy: false" or "neutral". Default: the violation, in red.',
+    ),
     background: optional(
       list(eventRule, 'an event', 0, MAX_BACKGROUND_RULES),
       'The events that the finished story draws in gray. A send stands for its arrow. Default: derived from the notes.',
@@ -428,7 +430,6 @@ function checkScenario(
     readonly vary?: VaryValue;
     readonly faults?: readonly { readonly crash?: object }[];
     readonly verdict?: ValueOf<typeof verdict>;
-    readonly expect?: ValueOf<typeof expectations>;
   },
   context: CheckContext,
 ): void {
@@ -458,9 +459,8 @@ function checkScenario(
 }
 
 function checkVerdict(value: Parameters<typeof checkScenario>[0], context: CheckContext): void {
-  if (value.verdict === undefined || value.verdict.at !== undefined) return;
-  if (value.verdict.remedy === true || !value.expect?.some((item) => FAILURE_KINDS.some((kind) => kind in item)))
-    context.warn('verdict', 'missing-key', '"verdict" needs the key "at", unless it describes a violation in "expect"');
+  if (value.verdict?.remedy === true && value.verdict.at === undefined)
+    context.warn('verdict', 'missing-key', 'a remedy needs the key "at"; for a failure, remove "remedy: true"');
 }
 
 /** Checks that each listed node is a client and belongs to at most one user. */

@@ -51,8 +51,8 @@ describe('the verdict of a scenario', () => {
     expect(eventAt(trace, event)).toMatchObject({ kind: 'violation' });
   });
 
-  test('without an event is reported if the scenario expects no violation', () => {
-    const { problems } = parseScenario(`${RUN}verdict: { text: alice pays twice. }\n`, MODELS);
+  test('without an event is reported if it is a remedy', () => {
+    const { problems } = parseScenario(`${RUN}verdict: { text: alice pays once., remedy: true }\n`, MODELS);
     expect(problems).toMatchObject([{ severity: 'warning', code: 'missing-key', line: 9 }]);
   });
 

@@ -12,6 +12,7 @@ import { openDraft } from '../../../scenario/edit/draft';
 import type { Draft } from '../../../scenario/edit/draft';
 import { scenarioText } from '../../../scenario/edit/variant';
 import { withoutStatements } from '../../../scenario/edit/what-if';
+import { setupHash } from '../../../scenario/same-outcome';
 import type { Scenario } from '../../../scenario/scenario';
 import type { HighlightValue } from '../../../scenario/schema/highlight';
 import { MAX_VERDICT_CHARS } from '../../../scenario/schema/limits';
@@ -77,7 +78,14 @@ export async function keptWhatIf(
     ...verdict,
     notes: see === undefined ? [] : [{ see }],
   };
-  return { draft: draftWith(draft, value), change };
+  return { draft: withSetupHash(draftWith(draft, value)), change };
+}
+
+/** The verdict records its setup, so that a later edit hides it. The hash would not cover a user's code. */
+function withSetupHash(draft: Draft): Draft {
+  const { value, scenario } = draft;
+  if (value.verdict === undefined || scenario.world.model.sources !== undefined) return draft;
+  return draftWith(draft, { ...value, verdict: { ...value.verdict, setup: setupHash(scenario.world) } });
 }
 
 /** The part of a title after its colon states the outcome. A title without a colon may do so too, so it is quoted. */

@@ -1,0 +1,84 @@
+/** The diagnostics for a verdict that a run does not show, and for a clock that no node reads. */
+import { describe, expect, test } from 'vitest';
+import { writeSvg } from '../../../src/formats/svg/write';
+import { MODELS } from '../../../src/models/registry';
+import { parseScenario } from '../../../src/scenario/parse/parse';
+import { runScenario } from '../../../src/scenario/run/run';
+import { unmatchedProblems } from '../../../src/scenario/run/unmatched';
+import { sentenceOf } from '../../../src/trace/lesson';
+import { find, matches } from '../../../src/trace/match';
+import type { Trace } from '../../../src/trace/trace';
+
+function runOf(text: string): { trace: Trace; messages: string[] } {
+  const { scenario, problems } = parseScenario(text, MODELS);
+  expect(problems, text).toEqual([]);
+  const { trace } = runScenario(scenario!);
+  const messages = unmatchedProblems(text, scenario!, trace).map(({ severity, message }) => `${severity}: ${message}`);
+  return { trace, messages };
+}
+
+describe('a verdict', () => {
+  const SAFE =
+    'faultline: 1\ntitle: T\nmodel: request-reply\nparams: { retries: 1 }\nworkload: [{ at: 0s, client: alice, op: charge }]\n';
+  const FAILING = `${SAFE}faults: [{ lose: { type: Reply, nth: 1 } }]\n`;
+
+  test.each([SAFE, FAILING])('is shown or has one warning, with any of its keys (%#)', (setup) => {
+    for (const expected of ['', '{ holds: charged-at-most-once }', '{ violated: charged-at-most-once }'])
+      for (const at of ['', ', at: { kind: return }', ', at: { kind: crash }'])
+        for (const other of ['', ', remedy: false', ', neutral: true', ', setup: stale']) {
+          const text = `${setup}expect: [${expected}]\nverdict: { text: Mine.${at}${other} }\n`;
+          const { trace, messages } = runOf(text);
+          const isShown = sentenceOf(trace)?.text === 'Mine.';
+          expect(messages, text).toEqual(isShown ? [] : [expect.stringMatching(/^warning: the verdict is not shown/)]);
+        }
+  });
+
+  test('without other keys describes the first violation', () => {
+    const { trace } = runOf(`${FAILING}verdict: { text: Mine. }`);
+    expect(sentenceOf(trace)).toMatchObject({
+      text: 'Mine.',
+      kind: 'failure',
+      event: find(trace, { kind: 'violation' }),
+    });
+  });
+
+  test.each([
+    [SAFE, '', /Select an event with "at", and add "remedy: false"/],
+    [FAILING, ', at: { kind: return }', /violates "charged-at-most-once".* add "remedy: false"$/],
+  ])('is red after the advice of its warning (%#)', (setup, at, advice) => {
+    expect(runOf(`${setup}verdict: { text: Mine.${at} }`).messages).toEqual([expect.stringMatching(advice)]);
+    const { trace } = runOf(`${setup}verdict: { text: Mine., at: { kind: return }, remedy: false }`);
+    expect(sentenceOf(trace)).toMatchObject({ text: 'Mine.', kind: 'failure' });
+  });
+});
+
+describe('a wrong clock', () => {
+  const LEASE = 'faultline: 1\ntitle: T\nmodel: lease\nuntil: 3s\nworkload: [{ at: 2s, client: node-1, op: write }]\n';
+  const STOPWATCH =
+    'faultline: 1\ntitle: T\nmodel: elapsed-time\nuntil: 5s\nworkload: [{ at: 0s, client: alice, op: lookup }]\n';
+  const clock = (fields: string): string => `faults: [{ clock: { ${fields} } }]`;
+  const readingsOf = (trace: Trace): unknown[] => matches(trace, { kind: 'clock' }).map((i) => trace.detail(i));
+
+  test.each([
+    [LEASE, clock('node: node-1, at: 1s, jump: -20s'), /^hint: this jump .* monotonic clock, which only "drift"/],
+    [LEASE, 'clocks: { node-1: { offset: 5s } }', /^hint: this offset .* monotonic clock/],
+    [LEASE, clock('node: storage, at: 1s, drift: 1000ppm'), /^hint: this drift .* storage reads no physical clock/],
+    [LEASE, clock('node: node-1, at: 1s, drift: 1000ppm'), undefined],
+    [STOPWATCH, clock('node: alice, at: 1ms, jump: -20s'), undefined],
+    [STOPWATCH, clock('node: alice, at: 4s, jump: -20s'), /^hint: .* alice last reads its time-of-day clock at/],
+  ])('has a hint exactly if it changes no reading (%#)', (setup, change, hint) => {
+    const { trace, messages } = runOf(setup + change);
+    expect(messages).toEqual(hint ? [expect.stringMatching(hint)] : []);
+    expect(JSON.stringify(readingsOf(trace)) === JSON.stringify(readingsOf(runOf(setup).trace))).toBe(
+      hint !== undefined,
+    );
+  });
+
+  test.each([
+    ['', 'clock 2 s'],
+    [clock('node: node-1, at: 1s, jump: -20s'), 'monotonic 2 s'],
+    ['clocks: { node-1: { offset: 5s } }', 'monotonic 2 s'],
+  ])('with %j labels a lease check “%s”', (change, label) => {
+    expect([...writeSvg(runOf(LEASE + change).trace)].join('').replace(/\s/g, ' ')).toContain(`>${label}<`);
+  });
+});
