@@ -167,7 +167,7 @@ serial execution:
     - по-настоящему последовательное выполнение
     - однопоточное выполнение
     - хранимая процедура
-  related: [H-Store, VoltDB]
+  related: [H-Store, VoltDB, transactions one by one, one transaction at a time]
   start: serial-single
 multi-partition transaction:
   aliases: [cross-partition transaction, cross-shard transaction]

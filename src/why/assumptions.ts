@@ -51,7 +51,7 @@ function assumptionLines({ model, nodes }: WorldSpec, lost: readonly string[], c
 }
 
 /** A message that is in flight at the end of the run is not lost. */
-function lossesOf(trace: Trace, end: number): EventDetails['lose'][] {
+export function lossesOf(trace: Trace, end: number): EventDetails['lose'][] {
   return eventsOf(trace, KIND.lose, end)
     .map((event) => trace.detail(event) as EventDetails['lose'])
     .filter(({ reason }) => reason !== 'in-flight');

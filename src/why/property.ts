@@ -59,7 +59,7 @@ export function violationAt(scenario: Scenario, trace: Trace, event: number): Vi
   const isExpected = scenario.expect.some((each) =>
     each.kind === 'violated' ? each.invariant === id : checkerOf(each)?.fails.kind === each.kind,
   );
-  const evidence = readDependencies(scenario.world, trace, event);
+  const evidence = evidenceFor(scenario, trace, event);
   const violation = { id, event, text: eventCaption(trace, event), goal: goalForInvariant(scenario, id), evidence };
   const recovery = recoveryAt(trace, event);
   if (recovery !== undefined) return { ...violation, notes: [], recovery: recoveryText(recovery) };
@@ -67,6 +67,14 @@ export function violationAt(scenario: Scenario, trace: Trace, event: number): Vi
   if (verdict !== undefined && writtenFailure(scenario, trace) === undefined)
     return { ...violation, notes: notesUntil(scenario, trace, trace.length - 1), costOf: verdict.text };
   return { ...violation, notes: isExpected ? notesUntil(scenario, trace, event) : [] };
+}
+
+/** The dependencies that the workload declares have priority over those that the model infers. */
+function evidenceFor({ world }: Scenario, trace: Trace, violation: number): readonly number[] {
+  const declared = readDependencies(world, trace, violation);
+  if (declared.length > 0) return declared;
+  const invariant = world.model.invariants.find(({ id }) => id === labelOf(trace, violation));
+  return invariant?.evidence?.(trace, violation) ?? [];
 }
 
 /** Returns the violation that a scenario is about. */

@@ -8,6 +8,7 @@ import { asSentence } from '../trace/labels/wording';
 import { recoveriesOf } from '../trace/lesson';
 import type { Trace } from '../trace/trace';
 import { findCauses } from './causes';
+import { caveatsOf } from './caveats';
 import { createLab } from './experiment';
 import type { Lab } from './experiment';
 import { runOutcome } from './outcome/outcome';
@@ -33,6 +34,8 @@ interface Safe extends WithOutcome {
   readonly violation?: undefined;
   /** The scenario's own sentence for a failure that no invariant describes. */
   readonly failure?: string;
+  /** The reasons why the run may still be unsafe. */
+  readonly caveats?: readonly string[];
   /** How a longer run resolves each violation at the end of this one. */
   readonly recoveries?: readonly string[];
   /** The first of those violations. */
@@ -80,6 +83,7 @@ function* experimentsOn(lab: Lab, violation: Violation | undefined): Generator<v
     const failure = writtenFailure(lab.scenario, lab.trace);
     return {
       ...(failure && { failure: failure.text }),
+      caveats: caveatsOf(lab.scenario, lab.trace),
       recoveries: recoveryLines(lab.trace),
       recovered,
       safeguards: yield* findSafeguards(lab),
@@ -110,10 +114,11 @@ function reportLines(report: WhyReport, steps: Steps): string[] {
   const { outcome } = report;
   const [effects, assumptions] = outcome ? [effectLines(outcome), outcome.assumptions] : [[], []];
   if (report.violation === undefined) {
-    const { failure, recoveries = [], safeguards } = report;
+    const { failure, caveats = [], recoveries = [], safeguards } = report;
     const stated = outcome && recoveries.length === 0 ? [stateOutcome(outcome).text] : [...recoveries, ...effects];
     return [
       ...(failure === undefined ? [] : [failure]),
+      ...caveats,
       ...stated,
       ...assumptions,
       ...changeLines(safeguards[0]?.isRemedy ? 'What prevents it' : 'What would break it', safeguards),

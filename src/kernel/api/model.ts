@@ -245,6 +245,8 @@ export interface Invariant {
   readonly isGuaranteed?: (params: PlainObject) => boolean;
   /** Whether, with these parameters, it applies only if an expectation names it. `WorldView.optIns` then has its id. */
   readonly isOptIn?: (params: PlainObject) => boolean;
+  /** Returns further events that *Why* states for a violation. Unlike the events of a finding, they are not hashed. */
+  readonly evidence?: (log: EventLog, violation: number) => readonly number[];
   check(view: WorldView): Finding | undefined;
   /** At the end of a run: the reason why `check` did not cover this run, if any. The verdict is then "not checked". */
   skipped?(view: WorldView): string | undefined;
@@ -291,6 +293,8 @@ export interface DesignChoice {
   readonly hasActed?: (log: EventLog) => boolean;
   /** Set if the technique only makes the violation less likely, as a longer timeout does. */
   readonly isMitigation?: true;
+  /** What a setup risks while the technique `applies`, in full sentences. The report of a run without a violation has it. */
+  readonly risk?: string;
   /** Set if the opposite design is also valid: what each side pays, as a clause. */
   readonly tradeOff?: string;
   /** How it works, what it relies on, and what it costs, each in full sentences. */

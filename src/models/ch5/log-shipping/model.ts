@@ -145,7 +145,7 @@ export const model: Model = {
       isInEffect: (setup) => flushingStandbys(setup) > 0 && flushingStandbys(setup) < standbyCount(setup),
       hasActed: delivered('Progress'),
       effect: 'The primary waits until one standby has stored the write.',
-      condition: 'The write survives only if that standby is promoted.',
+      condition: 'The write is sure to survive only if that standby is promoted.',
       cost: 'Writes block if no standby responds, and take one more round trip.',
       see: 'ch5/leaders-and-followers#synchronous-and-asynchronous-replication',
       scenario: 'ch5/replication-semi-synchronous',

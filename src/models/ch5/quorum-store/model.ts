@@ -148,6 +148,7 @@ export const model: Model = {
       effect: 'With w + r > n, every read includes a replica that has the latest acknowledged write.',
       condition: 'The quorums must be strict, and timestamps must order the writes correctly.',
       cost: 'Each request waits for a majority.',
+      risk: 'With w + r ≤ n, the quorums need not overlap, so a read can miss an acknowledged write.',
       see: 'ch5/quorums#read-and-write-quorums',
       scenario: 'ch5/quorum-overlaps',
     },

@@ -9,6 +9,7 @@ import type { PlainObject } from '../../../base/plain';
 import type { Invariant, Model, NodeView, Setup, WorldView } from '../../../kernel/api/model';
 import { changed, delivered, sent } from '../../parts/evidence';
 import { ANOMALIES } from './anomalies';
+import { decidingReads } from './deciding-reads';
 import type { Transaction } from './records';
 import { databaseIn, oncePerStatement } from './running';
 import { SCHEDULES } from './schedules';
@@ -47,6 +48,7 @@ const anomalyInvariants = Object.entries(ANOMALIES).map(([id, { summary, see, fi
     see,
     when: 'always',
     isGuaranteed: id.startsWith('dirty-') ? ({ level }) => level !== 'none' : isSerializable,
+    ...((id === 'write-skew' || id === 'lost-update') && { evidence: decidingReads }),
     check(view) {
       const anomaly = findAnomaly(view);
       return anomaly && { ...anomaly, events: lastStatement(view) };
