@@ -197,3 +197,10 @@ function avalanche(h: number): number {
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);
   return h ^ (h >>> 16);
 }
+
+/** Returns six hex digits that tell a few texts apart. */
+export function fingerprintOf(text: string): string {
+  const digest = createDigest(0, 64);
+  digest.update(text);
+  return digest.hex().slice(0, 6);
+}

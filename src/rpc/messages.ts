@@ -98,6 +98,8 @@ export interface PinnedNote {
   readonly writtenAt?: string;
   /** The note's location as run-independent text (src/notes/user/location-heading.ts). Absent for the whole run. */
   readonly pin?: string;
+  /** The reference to the note's diagram or trace within its file (src/trace/file-parts.ts). */
+  readonly part?: string;
   /** Set if the note is in the run's notes file, not in the scenario. */
   readonly isInNotesFile?: true;
   /** Set if Git ignores the note's file. */

@@ -7,20 +7,22 @@ export interface NamedNote {
   readonly text: string;
   /** The note's location, as in `PinnedNote`. */
   readonly pin?: string;
+  readonly part?: string;
   /** Set if the note is in a notes file. Stored drafts have this name. */
   readonly side?: true;
   /** Number of identical notes before this one. */
   readonly after: number;
 }
 
-type Note = Partial<Pick<NamedNote, 'text' | 'pin'>> & { readonly isInNotesFile?: true | undefined };
+type Note = Partial<Pick<NamedNote, 'text' | 'pin' | 'part'>> & { readonly isInNotesFile?: true | undefined };
 
 export function nameNote(notes: readonly Note[], index: number): NamedNote {
   const note = notes[index]!;
-  const { text = '', pin, isInNotesFile } = note;
+  const { text = '', pin, part, isInNotesFile } = note;
   return {
     text,
     ...(pin === undefined ? {} : { pin }),
+    ...(part === undefined ? {} : { part }),
     ...(isInNotesFile === undefined ? {} : { side: isInNotesFile }),
     after: notes.slice(0, index).filter((each) => isSameNote(each, note)).length,
   };
@@ -33,5 +35,7 @@ export function findNote(notes: readonly Note[], named: NamedNote): number {
 }
 
 function isSameNote(a: Note, b: Note): boolean {
-  return (a.text ?? '') === (b.text ?? '') && a.pin === b.pin && a.isInNotesFile === b.isInNotesFile;
+  return (
+    (a.text ?? '') === (b.text ?? '') && a.pin === b.pin && a.part === b.part && a.isInNotesFile === b.isInNotesFile
+  );
 }

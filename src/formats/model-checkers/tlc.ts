@@ -9,6 +9,9 @@ import { withDecoding } from '../io/with-decoding';
 import { addStates } from './states';
 import type { ModelState } from './states';
 import { tlaValue } from './tla-value';
+import { attachFilePart } from '../../trace/file-parts';
+import { namedPart } from '../io/named-parts';
+import type { NamedPart } from '../io/named-parts';
 
 const STATE = /^(?:State )?(\d+): (?:<([^\n>]*)>|(Stuttering|Back to state[^\n]*))/;
 /** Matches the heading of an initial state that TLC prints without a number. */
@@ -61,7 +64,9 @@ export const tlc: Format = {
         const offered = all.slice(0, MAX_COUNTEREXAMPLES);
         if (offered.length < all.length) context.note(`Only the first ${offered.length} counterexamples are offered.`);
         const selected = offered[offered.length > 1 ? context.selectExecution(offered.map(labelOf)) : 0];
-        if (selected !== undefined) yield* addCounterexample(selected, context);
+        if (selected === undefined) return;
+        attachFilePart(context.builder.trace, namedPart('execution', offered.map(partOf), offered.indexOf(selected)));
+        yield* addCounterexample(selected, context);
       }),
     ),
   detect: ({ text }) =>
@@ -110,6 +115,10 @@ function violationOf(line: string): Violation | undefined {
     invariant: invariant ?? text.split(/ (?:was|were|is|reached)/)[0]!,
     detail: text.trimEnd().replace(/:$/, '.'),
   };
+}
+
+function partOf({ states, error }: Counterexample): NamedPart {
+  return { name: error?.invariant ?? '', content: () => states.flatMap(({ lines }) => lines).join('') };
 }
 
 function labelOf({ line, error }: Counterexample): string {

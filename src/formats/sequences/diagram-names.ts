@@ -5,6 +5,8 @@ import { truncatedLine } from '../../base/text';
 import { withoutStyles } from './plantuml-lines';
 import { labelText } from './sequence';
 import type { SourceLine } from './sequence';
+import type { FilePart } from '../../trace/file-parts';
+import { namedPart } from '../io/named-parts';
 
 const HEADING = /^ {0,3}#{1,6} (.+)/;
 /** A `title` before an arrow is a participant. */
@@ -14,11 +16,7 @@ const MAX_NAME_CHARS = 80;
 
 /** A diagram is named by its Markdown heading, or else by its title. Its line number tells equal names apart. */
 export function diagramNames(file: readonly SourceLine[], diagrams: readonly (readonly SourceLine[])[]): string[] {
-  const headings = headingsAbove(file);
-  const names = diagrams.map((lines) => {
-    const heading = headings[lines[0]!.number - 1];
-    return truncatedLine(heading || diagramTitle(file, lines), MAX_NAME_CHARS);
-  });
+  const names = plainNames(file, diagrams, headingsAbove(file));
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
   return names.map((name, k) => {
@@ -26,6 +24,31 @@ export function diagramNames(file: readonly SourceLine[], diagrams: readonly (re
     if (name === '') return line;
     return counts.get(name) === 1 ? name : `${name} (${line})`;
   });
+}
+
+/** Returns a function from the index of a diagram to its identity for notes, which has no line number. */
+export function diagramParts(
+  file: readonly SourceLine[],
+  diagrams: readonly (readonly SourceLine[])[],
+): (index: number) => FilePart {
+  const headings = headingsAbove(file);
+  const parts = plainNames(file, diagrams, headings).map((name, k) => ({
+    name,
+    content: () => diagrams[k]!.map(({ text }) => text).join(''),
+  }));
+  // A Markdown document with one diagram often gets a second one later.
+  const needsReference = diagrams.length > 1 || Boolean(headings[diagrams[0]![0]!.number - 1]);
+  return (index) => namedPart('diagram', parts, index, needsReference);
+}
+
+function plainNames(
+  file: readonly SourceLine[],
+  diagrams: readonly (readonly SourceLine[])[],
+  headings: readonly string[],
+): string[] {
+  return diagrams.map((lines) =>
+    truncatedLine(headings[lines[0]!.number - 1] || diagramTitle(file, lines), MAX_NAME_CHARS),
+  );
 }
 
 /** Returns the title from a statement, from PlantUML's `title … end title`, or from Mermaid's front matter; or ''. */

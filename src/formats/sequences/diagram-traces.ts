@@ -20,6 +20,8 @@ import type { Interpreter } from './sequence';
 import { buildSuperset } from './superset';
 import type { StepEvents } from './superset';
 import { wholeSteps } from './whole-diagram';
+import { attachFilePart } from '../../trace/file-parts';
+import type { FilePart } from '../../trace/file-parts';
 
 /** Adds the events of an offer to the context's trace. Without an offer, it adds those of the whole diagram. */
 type BuildTrace = (
@@ -34,7 +36,12 @@ const MAX_LISTED = 10;
 const CONTINUES_NOTE =
   'An alt without else does not end the flow, so the messages after it are drawn too. For an early exit, write break.';
 
-export function createTraceFactory(offers: readonly Offer[], grammar: Grammar, fileContext: ReadContext): BuildTrace {
+export function createTraceFactory(
+  offers: readonly Offer[],
+  grammar: Grammar,
+  fileContext: ReadContext,
+  partAt: (diagram: number) => FilePart,
+): BuildTrace {
   const executions = new Map(offers.map((offer, index) => [offer.execution, describeExecution(offer, index + 1)]));
   const parsed = [...new Set(offers.map(({ diagram }) => diagram))];
   const diagrams = parsed.map(describeDiagram);
@@ -87,6 +94,7 @@ export function createTraceFactory(offers: readonly Offer[], grammar: Grammar, f
     for (const note of executionNotes) context.note(note);
     if (drawn.events.length === 0 && diagram.executions.length === 1) context.error('this diagram has no messages');
     for (const lane of lanes.values()) context.builder.node(lane);
+    attachFilePart(trace, partAt(parsed.indexOf(diagram)));
     attachDiagramOrigin(trace, {
       diagram: diagrams[parsed.indexOf(diagram)]!,
       diagrams,

@@ -7,7 +7,7 @@ import { withDecoding } from '../io/with-decoding';
 import { MAX_BLOCK_DEPTH } from './blocks';
 import { MAX_EXECUTIONS, checkStatements, offersOf, parseDiagram } from './diagram';
 import type { Diagram, Grammar, Offer } from './diagram';
-import { diagramNames, diagramTitle } from './diagram-names';
+import { diagramNames, diagramParts, diagramTitle } from './diagram-names';
 import { createTraceFactory } from './diagram-traces';
 import { createMermaidInterpreter, parseMermaid } from './mermaid';
 import { createMermaidNumbering, createPlantUmlNumbering } from './numbering';
@@ -102,7 +102,8 @@ function readSequence(dialect: Dialect, options: ReadOptions): TraceReader {
     const declarations = yield* checkStatements(diagram, dialect, context);
     reportBlocks(diagram, context);
     const isWhole = options.isWhole === true && diagram.hasWhole;
-    const buildTrace = createTraceFactory(offers, dialect, context);
+    const partAt = diagramParts(lines, found.length > 0 ? found : [lines]);
+    const buildTrace = createTraceFactory(offers, dialect, context, partAt);
     yield* buildTrace(diagram, isWhole ? undefined : selected, declarations, context);
   });
   return withDecoding(reader);

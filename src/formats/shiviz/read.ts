@@ -28,6 +28,9 @@ import { executionsOf } from './records';
 import type { Execution } from './records';
 import { clockLinesIn, resolveLayout } from './resolve-layout';
 import { addLogRows } from './rows';
+import { attachFilePart } from '../../trace/file-parts';
+import type { FilePart } from '../../trace/file-parts';
+import { namedPart } from '../io/named-parts';
 
 /** Detection score of a file that matches a known layout. */
 const LAYOUT_SCORE = 0.8;
@@ -137,6 +140,7 @@ export function createShivizReader(options: ReadOptions = {}, limits: ShivizLimi
     const chosen = chooseExecution(executions, context);
     fraction = 1;
     if (chosen === undefined) return;
+    attachFilePart(builder.trace, executionPart(text, executions, chosen));
 
     fraction = 0.2;
     const isDetected = layout.id !== 'given' && layout.id !== 'own';
@@ -186,6 +190,11 @@ function chooseExecution(executions: readonly Execution[], context: ShivizContex
   if (executions.length === 0) context.error('empty', 1, 1, 'the log is empty');
   else context.error('execution', 1, 1, `there is no execution ${requested}; the log has ${executions.length}`);
   return undefined;
+}
+
+function executionPart(text: string, executions: readonly Execution[], chosen: Execution): FilePart {
+  const parts = executions.map(({ label, from, to }) => ({ name: label, content: () => text.slice(from, to) }));
+  return namedPart('execution', parts, executions.indexOf(chosen));
 }
 
 function titleOf(chosen: Execution, executions: readonly Execution[], options: ReadOptions): string {

@@ -14,6 +14,8 @@ import type { Input, ReadContext } from '../io/reader';
 import { mapSpans } from './map';
 import { traceGroupName, groupTraces, rootOf } from '../../spans/trace-groups';
 import type { Log, Span } from '../../spans/span';
+import { attachFilePart } from '../../trace/file-parts';
+import { tracePart } from './trace-part';
 
 const SLICE = 2000;
 /** Maximum number of trace groups listed. */
@@ -63,6 +65,7 @@ export function createSpansReader<T = JsonStream>(
       (groups.length > 1 ? groups : []).slice(0, MAX_GROUPS).map((group) => traceGroupName(group));
     const chosen = ordered[groups.length > 1 ? context.selectExecution(labels) : 0];
     if (chosen === undefined) return;
+    attachFilePart(context.builder.trace, tracePart(ordered, ordered.indexOf(chosen)));
     const traces = new Set<string>();
     const tops: Span[] = [];
     yield* inRanges(chosen.length, (from, to) => {

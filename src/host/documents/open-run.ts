@@ -9,6 +9,7 @@ import { nameOf } from '../files';
 import type { Host } from '../host';
 import { RECORDING_EDITOR, SCENARIO_EDITOR, TRACE_EDITOR, openDiagram } from '../open';
 import type { View } from '../view/views';
+import { filePartOf, relationTo } from '../../trace/file-parts';
 
 /** Time after which a run is assumed to have failed, because the text has errors or the file is unreadable. */
 const RUN_TIMEOUT_MS = 60_000;
@@ -67,6 +68,18 @@ export async function goToLocation(
   if (found.ok) view.send({ type: 'goTo', event: found.event });
   else void window.showWarningMessage(`This link doesn’t match the run: ${found.message}.`);
   return found.ok;
+}
+
+/** Like `viewOf`, but selects the diagram or trace that a note refers to, if the file still has it. */
+export async function viewOfPart(host: Host, uri: Uri, reference: string | undefined): Promise<View | undefined> {
+  const view = await viewOf(host, uri);
+  const run = view?.feed.run;
+  if (view?.showExecution === undefined || run === undefined || relationTo(run.trace, reference) !== 'other')
+    return view;
+  const execution = filePartOf(run.trace)!.executionOf(reference!)!;
+  const isWhole = run.info.executions?.diagrams !== undefined;
+  view.showExecution(execution, isWhole);
+  return viewOf(host, uri, { execution, isWhole });
 }
 
 /** The first execution stands for a diagram that has no alternatives, or is too large. */

@@ -11,6 +11,7 @@ import { openNoteForm } from '../documents/open-note-form';
 import { openRun } from '../documents/open-run';
 import type { LiveRun } from '../view/feed';
 import { publishedNotes } from './publication';
+import { withoutOtherParts } from '../../trace/file-parts';
 
 const WHAT_IF = 'A what-if in a presentation is not saved, so it cannot have notes. Undo it, and press A again.';
 const NO_RUN = 'A note belongs to a run in a file. Go to a page with a scenario or a saved trace, and press A again.';
@@ -40,7 +41,7 @@ export function takeNotes(
 
   async function sendCards(): Promise<void> {
     for (const [page, { uri, run }] of annotated) {
-      const notes = playerNotes(await publishedNotes(publication, uri, run));
+      const notes = playerNotes(withoutOtherParts(await publishedNotes(publication, uri, run), run.trace));
       const update: CardsUpdate = { page, cards: notes.filter(({ byline }) => byline !== undefined) };
       await panel.webview.postMessage(update);
     }

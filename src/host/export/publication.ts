@@ -14,6 +14,7 @@ import type { Host } from '../host';
 import { ownersOfNotes } from '../view/feed';
 import type { LiveRun } from '../view/feed';
 import { remarksText } from './remarks';
+import { withoutOtherParts } from '../../trace/file-parts';
 
 /** As on the command line, the workspace of a named file outside the workspace folders is its own folder. */
 export async function openPublication(host: Host, uris: readonly Uri[]): Promise<Publication> {
@@ -60,5 +61,5 @@ export async function pictureNotes(host: Host, uri: Uri, run: LiveRun): Promise<
   const notes = await publishedNotes(publication, uri, run);
   const warning = remarksText([], publication.warnings());
   if (warning !== '') void window.showWarningMessage(warning);
-  return notes;
+  return withoutOtherParts(notes, run.trace);
 }

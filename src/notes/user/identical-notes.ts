@@ -1,6 +1,7 @@
 /** Notes that are in several files, because a backup, a link or a site generator has copied their folder. */
 import { formatLocationHeading } from './location-heading';
 import type { ReaderNote } from './notes-file';
+import { splitPart } from './part-heading';
 
 /** Matches the names that site generators, build tools and file managers give to a folder or file with copies. */
 const COPY_NAME =
@@ -28,7 +29,7 @@ export function noteKey({ place, heading, author = '', date = '', text }: Reader
     .replace(/^(?:[`~]{3,}|[-|: ]+$)/gm, '')
     .replace(/[\s\\*_]/g, '');
   const location = place === undefined ? heading : formatLocationHeading(place);
-  return JSON.stringify([location, author, date, words]).normalize();
+  return JSON.stringify([location, splitPart(heading).part, author, date, words]).normalize();
 }
 
 interface FileWithNotes {

@@ -13,6 +13,8 @@ import { markdownBlocks } from '../markdown/note-blocks';
 import { formatLocationHeading, formatEventRule } from './location-heading';
 import type { NoteLocation } from './location-heading';
 import { findHighlight } from '../../scenario/run/highlight';
+import { partName, relationTo } from '../../trace/file-parts';
+import { splitPart } from './part-heading';
 
 export interface PinWarning {
   /** Location of the note in the scenario text. */
@@ -22,6 +24,9 @@ export interface PinWarning {
 
 /** The content and target of a note, independent of its source file. */
 export type NoteToPin = Omit<ScenarioNote, 'span'>;
+
+type ReaderNoteToPin = Pick<ReaderNote, 'place' | 'heading'> &
+  Pick<PinnedNote, 'text' | 'author' | 'date' | 'isPrivate'>;
 
 /** Pins all notes of a scenario, in file order, with a warning for each note that matches no event. */
 export function pinNotes(
@@ -56,14 +61,21 @@ export function pinNote(note: NoteToPin, trace: Trace): PinnedNote {
 }
 
 /** Pins a note of a notes file. If its event does not occur, its heading says where it was. */
-export function pinReaderNote({ place, heading, text, author, date, isPrivate }: ReaderNote, trace: Trace): PinnedNote {
-  const pinned = { ...pinNote({ ...place, text, author, date }, trace), ...(isPrivate && { isPrivate }) };
-  if (place === undefined) return { ...pinned, was: `under “${heading}”`, pin: heading, isInNotesFile: true };
-  return {
-    ...pinned,
-    ...(pinned.was !== undefined && heading !== pinned.pin ? { was: `at “${heading}”` } : {}),
+export function pinReaderNote(
+  { place, heading, text, author, date, isPrivate }: ReaderNoteToPin,
+  trace: Trace,
+): PinnedNote {
+  const { caption, part } = splitPart(heading);
+  const relation = relationTo(trace, part);
+  const pinned: PinnedNote = {
+    ...pinNote({ ...(relation === 'own' && place), text, author, date }, trace),
+    ...(isPrivate && { isPrivate }),
+    ...(part !== undefined && { part }),
     isInNotesFile: true,
   };
+  if (place === undefined) return { ...pinned, was: `under “${heading}”`, pin: heading };
+  if (relation !== 'own') return { ...pinned, ...pinOf(place), was: `in ${partName(part!)}`, writtenAt: caption };
+  return pinned.was !== undefined && caption !== pinned.pin ? { ...pinned, was: `at “${caption}”` } : pinned;
 }
 
 /** Sorts the notes of several authors' files into the order of their discussion. Notes without a date come first. */

@@ -1,5 +1,5 @@
 /** A space-time diagram cannot show alternatives, so each execution of a sequence diagram gets its own page. */
-import { grouped } from '../../base/count';
+import { countText, grouped } from '../../base/count';
 import { parseLocationHeading } from '../../notes/user/location-heading';
 import type { PinnedNote } from '../../rpc/messages';
 import { diagramOriginOf, sameEventIn } from '../../trace/authored-diagram';
@@ -9,6 +9,9 @@ import { shownEventCaption } from '../../trace/story/shown-caption';
 import type { Trace } from '../../trace/trace';
 import type { Page } from '../deck';
 import type { LoadedRun } from '../environment';
+import { relationTo, withoutOtherParts } from '../../trace/file-parts';
+import { pinReaderNote } from '../../notes/user/pins';
+import { headingWithPart } from '../../notes/user/part-heading';
 
 /** The limits of one diagram's pages. */
 const MAX_PAGES = 20;
@@ -36,8 +39,9 @@ export function inExecution(loaded: LoadedRun, execution: AuthoredExecution): Lo
   };
 }
 
-/** Returns `loaded` and the further executions of its diagram that get a page. The first names all others. */
-export function executionsToShow(loaded: LoadedRun, showsAll: boolean): [LoadedRun, ...LoadedRun[]] {
+/** Returns a run and the further executions of its diagram that get a page. The first names all others. */
+export function executionsToShow(run: LoadedRun, showsAll: boolean): [LoadedRun, ...LoadedRun[]] {
+  const loaded = withOwnNotes(run, showsAll);
   const origin = diagramOriginOf(loaded.trace);
   if (origin === undefined) return [loaded];
   const further: LoadedRun[] = [];
@@ -76,6 +80,16 @@ export function withExecutions(first: Page, further: readonly Page[] = []): Page
   return [first, ...further].map((page) => ({ ...page, title: `${first.title}: ${page.execution!.conditions}` }));
 }
 
+/** Omits the notes on the file's other diagrams or traces. The page of a whole file reports them. */
+function withOwnNotes(loaded: LoadedRun, isWholeFile: boolean): LoadedRun {
+  const notes = withoutOtherParts(loaded.notes, loaded.trace);
+  const count = loaded.notes.length - notes.length;
+  if (count === 0) return loaded;
+  const others = diagramOriginOf(loaded.trace) === undefined ? 'traces' : 'diagrams';
+  const omitted = isWholeFile ? [`${countText(count, 'note')} on other ${others} of this file`] : [];
+  return { ...loaded, notes, missing: [...(loaded.missing ?? []), ...omissionOf(omitted)] };
+}
+
 function omissionOf(names: readonly string[]): string[] {
   const rest = names.length > MAX_NAMED ? `, and ${grouped(names.length - MAX_NAMED)} more` : '';
   return names.length === 0 ? [] : [`Not shown: ${names.slice(0, MAX_NAMED).join(', ')}${rest}.`];
@@ -83,9 +97,14 @@ function omissionOf(names: readonly string[]): string[] {
 
 /** A note keeps its event if it has one. Otherwise its rule may match in the other execution. */
 function movedNote(note: PinnedNote, from: Trace, to: Trace): PinnedNote {
+  if (relationTo(to, note.part) !== 'own') return note;
   const { was, until: _, ...content } = note;
   const parsed = parseLocationHeading(note.pin ?? '');
-  const { at, until } = parsed.ok ? parsed.place : {};
+  const place = parsed.ok ? parsed.place : {};
+  // The note was not pinned in another diagram, where `writtenAt` replaced its step.
+  if (relationTo(from, note.part) === 'other')
+    return pinReaderNote({ ...note, place, heading: headingWithPart(note.writtenAt ?? '', note.part!) }, to);
+  const { at, until } = place;
   if (at === undefined) return note;
   const isSameDiagram = diagramOriginOf(from)!.diagram === diagramOriginOf(to)!.diagram;
   const event = isSameDiagram && note.event >= 0 ? sameEventIn(to, from, note.event) : find(to, at);

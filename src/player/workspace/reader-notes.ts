@@ -12,6 +12,7 @@ import type { Trace } from '../../trace/trace';
 import { stepsOf } from '../../why/steps';
 import type { Steps } from '../../why/steps';
 import { shownEventCaption } from '../../trace/story/shown-caption';
+import { splitPart } from '../../notes/user/part-heading';
 
 export type Captions = (event: number) => string;
 
@@ -48,7 +49,8 @@ export function pinReaderNotes(
   ];
   return inDateOrder(notes).map((note) => {
     const pinned = pinReaderNote(note, trace);
-    const { heading, place } = note;
+    const { place } = note;
+    const heading = splitPart(note.heading).caption;
     if (pinned.event < 0 || heading === '' || parseLocationHeading(heading).ok) return pinned;
     const hasHeading = (event: number): boolean =>
       wordings.some((captions) => comparable(noteHeading(captions, event, pinned.until)) === comparable(heading));

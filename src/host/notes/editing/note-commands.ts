@@ -14,6 +14,7 @@ import type { NamedNote } from '../../../rpc/named-note';
 import type { NoteOffer, NoteToWrite, NoteWritten } from '../../../rpc/note-draft';
 import { ruleFor } from '../../../notes/user/event-rule';
 import { markdownText } from '../../../notes/markdown/markdown-text';
+import { formatLocationHeading } from '../../../notes/user/location-heading';
 import type { NoteLocation } from '../../../notes/user/location-heading';
 import { runName } from '../../../notes/user/run-name';
 import { addReaderNote, changeReaderNote } from '../../../notes/user/edit-notes-file';
@@ -40,6 +41,8 @@ import { changeScenarioNote, deleteScenarioNote } from './scenario-notes';
 import { NOTE_CHANGED, changeStoredNote, deleteStoredNote } from './stored-notes';
 import { unsignedNoteWarning } from './unsigned-notes';
 import { reasonOf, writeNotesFile } from './write-notes-file';
+import { headingWithPart } from '../../../notes/user/part-heading';
+import { filePartOf } from '../../../trace/file-parts';
 
 const READ_ONLY = 'this note belongs to a read-only scenario. Open a copy in the workspace to change it';
 const RUN_CHANGED = 'the run has changed in the meantime. Try again';
@@ -161,7 +164,7 @@ async function writeNote(
   const source = await sourceOf(view, named);
   const write = async (uri: Uri, stored = run): Promise<string | undefined> => {
     const title = stored.trace.header.title || runName(uri.path);
-    const header = { place: location, caption: captionOf(view, stored, location), ...attribution };
+    const header = { place: location, caption: headingOf(view, stored, location), ...attribution };
     // A note that is moved to an event of a what-if is new in the variant, unless the variant has its previous event.
     const moved =
       named && (await changeStoredNote([uri], named, (file, index) => changeReaderNote(file, index, text, header)));
@@ -206,7 +209,7 @@ async function updateNote(
   }
   return changeStoredNote(ownersOfNotes(view.uri, run), named, (file, index) => {
     const { heading, place } = file.notes[index]!;
-    const caption = location === undefined ? heading : captionOf(view, run, location);
+    const caption = location === undefined ? heading : headingOf(view, run, location);
     // Keep a heading that names no location until the user assigns one.
     const where = location ?? place;
     const header = sameHead || where === undefined ? undefined : { place: where, caption, ...attribution };
@@ -235,7 +238,14 @@ function locationOf({ trace }: LiveRun, location: NonNullable<NoteToWrite['place
   }
 }
 
-/** Returns the heading of a note on events: the caption of its step. Outside the story, each event is a step. */
+/** Returns the visible heading of a note, or undefined if its location says everything. */
+function headingOf(view: View, run: LiveRun, location: NoteLocation): string | undefined {
+  const caption = captionOf(view, run, location);
+  const part = filePartOf(run.trace)?.reference;
+  return part === undefined ? caption : headingWithPart(caption ?? formatLocationHeading(location), part);
+}
+
+/** Returns the caption of a note's step, if it has one. Outside the story, each event is a step. */
 function captionOf({ step }: View, { trace, notes, info }: LiveRun, { at, until }: NoteLocation): string | undefined {
   const showsEverything = step !== undefined && step.story === undefined;
   const hasOwnSteps = info.hasSpans === true || info.authoredLines !== undefined;

@@ -18,6 +18,7 @@ import { NOT_CONFIRMED, mayChangeStoredNote } from './note-consent';
 import type { NoteChange } from './note-consent';
 import { offerUndo } from './note-undo';
 import { writeNotesFile } from './write-notes-file';
+import { splitPart } from '../../../notes/user/part-heading';
 
 export const NOTE_CHANGED = 'the note has changed in the meantime';
 
@@ -114,6 +115,12 @@ function indicesOf(notes: readonly ReaderNote[], key: string): number[] {
   return notes.flatMap((note, index) => (noteKey(note) === key ? index : []));
 }
 
-function identityOf({ text, place, heading }: ReaderNote): Pick<PinnedNote, 'text' | 'pin' | 'isInNotesFile'> {
-  return { text, ...(place === undefined ? { pin: heading } : pinOf(place)), isInNotesFile: true };
+function identityOf({ text, place, heading }: ReaderNote): Pick<PinnedNote, 'text' | 'pin' | 'part' | 'isInNotesFile'> {
+  const { part } = splitPart(heading);
+  return {
+    text,
+    ...(part !== undefined && { part }),
+    ...(place === undefined ? { pin: heading } : pinOf(place)),
+    isInNotesFile: true,
+  };
 }

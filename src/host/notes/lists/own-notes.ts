@@ -8,7 +8,7 @@ import { find } from '../../../trace/match';
 import { allNotesFiles } from '../../documents/notes-files';
 import { uriAt } from '../../documents/notes-index';
 import type { IndexedFile } from '../../documents/notes-index';
-import { openRun, viewOf } from '../../documents/open-run';
+import { openRun, viewOfPart } from '../../documents/open-run';
 import { pinnedReaderNotes } from '../../documents/pinned-reader-notes';
 import { workspaceVariants } from '../../documents/variants';
 import type { WorkspaceVariants } from '../../documents/variants';
@@ -18,6 +18,7 @@ import type { Host } from '../../host';
 import { byBookOrder, createRunHeads } from '../../export/notebook';
 import type { RunHead } from '../../export/notebook';
 import { storedScenario } from '../../scenario/run/stored-scenario';
+import { splitPart } from '../../../notes/user/part-heading';
 
 export interface OwnNote extends RunHead {
   readonly place: NoteLocation;
@@ -59,12 +60,15 @@ export async function ownNotes(host: Host): Promise<OwnNote[]> {
 }
 
 /** Opens the run of a note at its step. A note without an event in that run is shown in the list of notes. */
-export async function openOwnNote(host: Host, { run, place, text }: OwnNote): Promise<void> {
-  const view = (await openRun(host, run)) ? await viewOf(host, run) : undefined;
+export async function openOwnNote(host: Host, { run, place, where, text }: OwnNote): Promise<void> {
+  const { part } = splitPart(where);
+  const view = (await openRun(host, run)) ? await viewOfPart(host, run, part) : undefined;
   if (view?.feed.run === undefined) return;
   const { trace, notes } = view.feed.run;
   const { pin } = pinOf(place);
-  const pinned = (await pinnedReaderNotes(run, trace, notes)).find((note) => note.text === text && note.pin === pin);
+  const pinned = (await pinnedReaderNotes(run, trace, notes)).find(
+    (note) => note.text === text && note.pin === pin && note.part === part,
+  );
   const event = pinned?.event ?? (place.at ? find(trace, place.at) : -1);
   view.send(event < 0 ? { type: 'command', command: 'showNotes' } : { type: 'goTo', event });
 }

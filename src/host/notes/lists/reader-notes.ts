@@ -8,6 +8,7 @@ import { ownersOfNotes, untilReplaced } from '../../view/feed';
 import type { Feed, LiveRun } from '../../view/feed';
 import { notesIndex } from '../../documents/notes-index';
 import { ignoreRulesChanged, withPrivateMarks } from '../../documents/private-notes';
+import { withoutOtherParts } from '../../../trace/file-parts';
 
 export interface ReaderNotes extends Disposable {
   /**
@@ -116,7 +117,7 @@ export function createReaderNotes(onError: (error: unknown) => void): ReaderNote
       diagnosed = files.map((file) => file.uri);
       const inline = run.notes.filter(({ isInNotesFile }) => isInNotesFile !== true);
       const written = files.flatMap(({ notes }) => notes);
-      const all = [...inline, ...pinReaderNotes(written, run.trace, inline)];
+      const all = [...inline, ...withoutOtherParts(pinReaderNotes(written, run.trace, inline), run.trace)];
       if (JSON.stringify(all) === JSON.stringify(run.notes)) return;
       run.notes = all;
       changed();
