@@ -23,6 +23,26 @@ describe.each(LINE_ENDINGS)('with %s', (_name, ending) => {
   const outlineOf = async (files: Record<string, string>) =>
     (await build(files)).deck.pages.map(({ id, isAdded }) => (isAdded ? `+${id}` : id));
 
+  test('a diagram quotes the items after its announced term, and a remedy in passing adds none', async () => {
+    const items = [
+      'Another anomaly: **write skew**.',
+      'So both doctors sign off, although one of them has to stay.',
+      'Row locks help here, if the rows exist.',
+      'A harder kind of this anomaly: **phantom write skew**.',
+    ];
+    const { pages } = (await build({ 'club/a.md': `# Chapter 7: Transactions\n\n- ${items.join('\n- ')}\n` })).deck;
+    const quotes = pages.filter(({ isAdded }) => isAdded).map(({ run }) => run!.notes[0]!.html);
+    expect(quotes.map((html) => html.match(/doctors|phantom/g))).toEqual([['doctors']]);
+  });
+
+  test.each([
+    ['**Partition**: one slice of the whole data set (also called **shard** or **vnode**).', false],
+    ['A slice of the data is called a **shard** in MongoDB, and a **vnode** in Cassandra.', false],
+    ['Each node owns many small ranges, called **vnodes** in Cassandra, so the load is even.', true],
+  ])('“%s” is about virtual nodes: %s', async (text, expected) => {
+    expect((await outlineOf({ 'club/a.md': `# Chapter 6\n\n${text}\n` })).join().includes('virtual')).toBe(expected);
+  });
+
   test('a scenario follows its best passage once, with that passage and its question', async () => {
     const { pages } = (await build({ 'club/a.md': NOTES })).deck;
     expect(pages.map(({ id }) => id)).toEqual([

@@ -2,7 +2,7 @@
 import type { GalleryScenario } from '../course/gallery';
 import { descriptionIn } from './description';
 import { keyPointsOf, makesPoint } from './key-points';
-import type { BlockRange } from './key-points';
+import type { BlockRange, KeyPoints } from './key-points';
 import { isCommon, isProminent } from './prominence';
 import type { PassageMention } from './prominence';
 import { APPROXIMATE_NAMES, ASPECTS, PRODUCTS, relevanceOf } from './relevance';
@@ -101,7 +101,8 @@ function withName(wording: Evidence, mention: PassageMention, scenario: GalleryS
   const isMain = relevance === 'main';
   if (relevance === undefined || (!isMain && chapter === 'other')) return undefined;
   const points = keyPointsOf(scenario);
-  const description = points && descriptionIn(passage, points, relevance);
+  const naming = isBrief && points !== undefined && isOnlyClaim(mention, points) ? 'secondary' : relevance;
+  const description = points && descriptionIn(passage, points, naming);
   const isOnlyNamed = !statesTopic(mention) || passage.block.isFileName === true;
   return {
     ...wording,
@@ -112,6 +113,12 @@ function withName(wording: Evidence, mention: PassageMention, scenario: GalleryS
     isRemark: isBrief && isOnlyNamed && !(isMain && description !== undefined),
     isInContext: otherMentions(passage, mention).some(({ name }) => name.scenarios.includes(scenario)),
   };
+}
+
+/** An unemphasized name of a remedy, as in “Row locks help”, makes a claim but does not say which problem it solves. */
+function isOnlyClaim(mention: PassageMention, { claims }: KeyPoints): boolean {
+  if (mention.isSubject || statesTopic(mention)) return false;
+  return claims.length > 0 && claims.every((claim) => makesPoint(mention.name.text, claim));
 }
 
 function supportOf(evidence: NameEvidence, scenario: GalleryScenario): Support | undefined {

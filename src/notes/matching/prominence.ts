@@ -37,12 +37,19 @@ const REFERENCE = cueOf('see|such as|e\\.g\\.,?|(?:will|ll) (?:cover|discuss|exp
 const DEFINITION = cueOf(
   'called|calls? (?:this|it)|known as|referred to as|назы[а-я]+|названи[а-я]+|известн[а-я]+ как',
 );
+/** Matches the text before a synonym. A list of synonyms can be longer than `CUE_CHARS`. */
+const SYNONYMS =
+  /(?<![a-zа-я])(?:called|known as|a\.?k\.?a\.?|synonyms?|назы[а-я]+|синоним[а-я]*|он[ао]? же)[\s:][^.;]{0,200}$/i;
+/** Matches the text after a product's own word for a concept, as in “vnode in Cassandra”. */
+const IN_PRODUCT = /^[*_`"”»)]*\s(?:in|в)\s[*_]*[A-Z]/;
 
 /** `text` is the input of the matcher. Omits the names that the block only compares, cites or lists. */
 export function withProminence(mentions: readonly Mention[], text: string, block: StudyBlock): PassageMention[] {
   const follows = (cue: RegExp, { start }: Mention): boolean =>
     cue.test(text.slice(Math.max(0, start - CUE_CHARS), start));
-  const asides = mentions.filter((each) => follows(COMPARISON, each) || follows(REFERENCE, each));
+  const asides = mentions.filter(
+    (each) => follows(COMPARISON, each) || follows(REFERENCE, each) || isListedSynonym(each, text),
+  );
   const own = mentions.filter(
     (each, k) =>
       !asides.some((aside) => isWithin(each, aside) || isAbbreviationOf(each, aside, text)) &&
@@ -104,6 +111,15 @@ function isReplacedBy(mention: Mention, better: Mention): boolean {
   if (term === undefined || term === mention.name.term) return false;
   if (!isWithin(mention, better)) return mention.isIncomplete && !better.isIncomplete;
   return mention.name.term === undefined || text !== mention.name.text;
+}
+
+/** Recognizes “vnode” in “also called shard in MongoDB, vnode in Cassandra” and in “(also called shard or vnode)”. */
+function isListedSynonym({ start, end }: Mention, text: string): boolean {
+  const before = text.slice(0, start);
+  const list = SYNONYMS.exec(before)?.[0] ?? '';
+  if (!/(?:,|\s(?:and|or|и|или))(?: an?)?[\s*_"“«`]+$/.test(list)) return false;
+  const isInParentheses = before.lastIndexOf('(') > before.lastIndexOf(')');
+  return isInParentheses || IN_PRODUCT.test(text.slice(end));
 }
 
 function isWithin(inner: Mention, outer: Mention): boolean {

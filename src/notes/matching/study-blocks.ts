@@ -52,6 +52,8 @@ const SOURCE_LINE = /^[*_]*(?:sources?|источники?)[*_]*:/i;
 const ATTRIBUTE_LIST = /^\{:[^{}]*\}$/;
 /** A link, a tag such as `#Riak`, or a block id such as `^2864e8`. */
 const LINK_OR_TAG = /(?:(?:see|см\.) )?\[[^[\]]*\]\([^()]*\)|[#^][\wа-яё/-]+/gi;
+/** Matches a sentence that ends with its only bold term, as in “Another anomaly: **write skew**.” */
+const ANNOUNCEMENT = /^[^*_.]+(\*\*|__)[^*_]+\1[.:]$/;
 const EMPHASIZED_LINE = /^(?:(\*{1,3})[^*]+\1|(_{1,3})[^_]+\2):?$/;
 /** The start of a paragraph on a new subject: emphasis, or a label other than “Solution:” or “Example:”. */
 const NEW_SUBJECT =
@@ -243,9 +245,16 @@ export function withinChars(blocks: readonly StudyBlock[], maxChars = MAX_EXCERP
 /** `chars` is the length of the text between the two blocks. */
 function belongsTo(block: StudyBlock, next: StudyBlock, chars: number): boolean {
   const isNested = next.depth > block.depth;
+  if (chars < MIN_SECTION_CHARS && explainsAnnouncement(block, next)) return true;
   if (!isTitle(block)) return isNested && (next.isLabel !== true || block.text.endsWith(':'));
   if (!block.isHeading) return !isTitle(next) || (block.isLabel === true && !next.isHeading && next.isLabel !== true);
   return !next.isHeading || (isNested && chars < MIN_SECTION_CHARS);
+}
+
+/** In a flat list, the sentences after an item that only announces a term explain it, up to the next term. */
+function explainsAnnouncement(block: StudyBlock, next: StudyBlock): boolean {
+  if (block.bullet === '' || next.depth !== block.depth || !ANNOUNCEMENT.test(block.text)) return false;
+  return !isProse(block) && isProse(next) && !/\*\*|__/.test(next.text) && !NEW_SUBJECT.test(next.text);
 }
 
 function lineBreaksOf(text: string): string {
