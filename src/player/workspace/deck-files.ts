@@ -28,7 +28,9 @@ export const MAX_FILES = 200;
 const MAX_LISTED_NAMES = 10;
 /** The files of a folder that get pages. A notes file belongs to its run. */
 const PAGE_FILE =
-  /\.(?:scenario\.ya?ml|jsonl|(?:otlp|jaeger|zipkin|trace)\.json|har|edn|shiviz|mmd)$|(?<!\.notes)\.md$/i;
+  /\.(?:scenario\.ya?ml|jsonl|(?:otlp|jaeger|zipkin|trace)\.json|har|edn|shiviz|mmd|puml)$|(?<!\.notes)\.md$/i;
+/** Many PlantUML files have no sequence diagram, so such a file must not fail the export of its folder. */
+const OPTIONAL_FILE = /\.puml$/i;
 const DATA_FILE = /\.(?:json|ndjson|log|txt|pb|gz|zst)$/i;
 
 export async function deckFiles(inputs: readonly string[], environment: Environment): Promise<DeckFiles> {
@@ -53,9 +55,11 @@ export async function deckFiles(inputs: readonly string[], environment: Environm
       [],
     );
     // A folder with logs and no run of its own is one recording.
-    const isRecording = own.length === 0 && others.some((path) => !isNested(path) && path.endsWith('.log'));
-    for (const file of isRecording ? [{ address: input, path: nameOf(input) }] : own)
-      direct.push({ ...file, role: 'listed' });
+    const isRecording =
+      own.every(({ path }) => OPTIONAL_FILE.test(path)) &&
+      others.some((path) => !isNested(path) && path.endsWith('.log'));
+    for (const file of isRecording ? [{ address: input, path: nameOf(input) }, ...own] : own)
+      direct.push({ ...file, role: OPTIONAL_FILE.test(file.path) ? 'optional' : 'listed' });
     for (const file of pages) if (isNested(file.path)) below.push(file);
     if (!isRecording) for (const path of others.sort()) if (!isInCopy(path)) data.push(path);
   }
