@@ -1,4 +1,4 @@
-/** Measures the first diagram of a new window and its readers' notes, in workspaces of three sizes and with variants. */
+/** Measures the first diagram of a new window and its readers' notes, in a small and in a large workspace. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startTestServer } from '../vscode/workbench/server';
@@ -9,7 +9,7 @@ import type { Figure } from './figure';
 
 /** Each folder has one notes file. */
 const FILES_PER_FOLDER = 25;
-const FOLDER_COUNTS = [0, 200, 2_000];
+const FOLDERS = 2_000;
 const PHASES = ['first picture', 'notes, after the picture', 'a renamed notes file, after the picture'];
 const VARIANTS = 500;
 const RUNS = 3;
@@ -29,7 +29,11 @@ export async function bench(): Promise<Figure[]> {
     const figures: Figure[] = [];
     const measure = async (size: string, phases: readonly string[]): Promise<void> => {
       const runs: number[][] = [];
-      for (let run = 0; run < RUNS; run++) runs.push(await timeToOpen(workbench, phases.length > PHASES.length));
+      for (let run = 0; run < RUNS; run++) {
+        // Each run reloads the window, which takes much longer than the measured phases.
+        process.stderr.write(`${size}: run ${run + 1} of ${RUNS}\n`);
+        runs.push(await timeToOpen(workbench, phases.length > PHASES.length));
+      }
       for (const [k, phase] of phases.entries())
         figures.push({
           name: `${size}: ${phase}`,
@@ -37,13 +41,11 @@ export async function bench(): Promise<Figure[]> {
           unit: 'ms',
         });
     };
-    let folders = 0;
-    for (const count of FOLDER_COUNTS) {
-      for (; folders < count; folders++) addFolder(join(workbench.folder, 'club'), `run-${folders}`);
-      await measure(`${formatCount(count)} notes files among ${formatCount(count * FILES_PER_FOLDER)} files`, PHASES);
-    }
+    await measure('2 notes files', PHASES);
+    for (let k = 0; k < FOLDERS; k++) addFolder(join(workbench.folder, 'club'), `run-${k}`);
     for (let k = 0; k < VARIANTS; k++) addVariant(join(workbench.folder, 'club'), `run-${k}`, k + 2);
-    await measure(`the same with ${VARIANTS} variants`, [...PHASES, 'variants, after the picture']);
+    const large = `${formatCount(FOLDERS)} notes files among ${formatCount(FOLDERS * FILES_PER_FOLDER)} files`;
+    await measure(`${large}, with ${VARIANTS} variants`, [...PHASES, 'variants, after the picture']);
     return figures;
   } finally {
     await workbench.close();
