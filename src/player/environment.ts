@@ -5,6 +5,7 @@ import type { PinnedNote } from '../rpc/messages';
 import type { Draft } from '../scenario/edit/draft';
 import type { Trace } from '../trace/trace';
 import type { Experiments } from '../why/report';
+import type { InsertedRemark } from '../notes/user/inserted-remarks';
 
 export interface LoadedRun {
   readonly trace: Trace;
@@ -93,6 +94,8 @@ export interface Environment {
   readonly studyPathOf?: ((address: string, markdown: string) => Promise<string | undefined>) | undefined;
   /** Called each time that a document with a damaged encoding is read. Without it, the deck gets a warning. */
   onDamage?(address: string, codePage: string): void;
+  /** Called with the inserted remarks that the pages of a document have, if there are any. */
+  onRemarks?(address: string, remarks: readonly InsertedRemark[]): Promise<void>;
   /** Called before each file is loaded. */
   onProgress?(message: string): void;
 }

@@ -24,6 +24,8 @@ const PASSAGE = '- A **lost reply** makes the client retry, although the server 
 const NOTES = `# DDIA, chapter 8\n\n${PASSAGE}\n- Магазин списал деньги два раза.\n`;
 const PICTURE = 'reply-lost.faultline.svg';
 const RULE = lessonTextOf('reply-lost')!.ending.rule;
+const LABEL = '**Remark by Anna (step 1, “alice sets “orders” to 1”):**';
+const END = '  > <!-- end -->\n';
 const IGNORING = { '.git/HEAD': '', '.gitignore': 'private/\n' };
 const ROOT = '<svg xmlns="http://www.w3.org/2000/svg" height="621">\n';
 const MARKER = '<metadata id="faultline-scenario">faultline%3A/scenarios/ch8/reply-lost.scenario.yaml</metadata>\n';
@@ -138,16 +140,18 @@ describe('insertion', { tags: 'slow' }, () => {
     const { quoted } = page();
     await addRemark('We had **this** lost reply in May.');
     await run('insertRun');
-    const added = `\n\n  ![Space-time diagram: Lost reply: the retry charges twice](${PICTURE})\n\n  > **Rule (Lost reply):** ${RULE}\n\n  > **Remark by Anna:** We had **this** lost reply in May.\n`;
+    const added = `\n\n  ![Space-time diagram: Lost reply: the retry charges twice](${PICTURE})\n\n  > **Rule (Lost reply):** ${RULE}\n\n  > ${LABEL} We had **this** lost reply in May.\n${END}`;
     await run('insertRun');
-    expect(await openText('ddia.md')).toMatchObject({ version: 2, text: NOTES.replace(PASSAGE, PASSAGE + added) });
+    const withoutIds = (): string => textOf('ddia.md').replace(/(?<=<!-- end) \w+/g, '');
+    expect([(await openText('ddia.md')).version, withoutIds()]).toEqual([2, NOTES.replace(PASSAGE, PASSAGE + added)]);
     expect(window.tabs.activeTabGroup.activeTab!.input.uri).toEqual(uriOf('ddia.md'));
     expect(page().quoted).toEqual({ ...quoted, isGuess: false });
 
     await addRemark('- One\n- Two');
+    window.pickedButton = 1;
     await run('insertRun');
-    const later = '\n  > **Remark by Anna:**\n  >\n  > - One\n  > - Two\n';
-    expect(textOf('ddia.md')).toBe(NOTES.replace(PASSAGE, PASSAGE + added + later));
+    const later = `\n  > ${LABEL}\n  >\n  > - One\n  > - Two\n${END}`;
+    expect(withoutIds()).toBe(NOTES.replace(PASSAGE, PASSAGE + added + later));
   });
 
   test('a what-if follows its lesson with its own result, and stays in the view', async () => {
@@ -243,7 +247,7 @@ describe('insertion', { tags: 'slow' }, () => {
 
     await run('insertRun');
     const inserted = document.text;
-    expect(inserted.replace(/\s+!\[.*повтор\r?\n/s, '')).toBe(before);
+    expect(inserted.replace(/\s+!\[.*повтор\s+> <!-- end \w+ -->\r?\n/s, '')).toBe(before);
     expect(new Set(inserted.match(/\r?\n/g)).size).toBe(1);
     expect(new MarkdownIt().render(inserted)).toContain('Ответ → повтор');
     if (kind !== 'unsaved') await settled(document.save());

@@ -21,6 +21,7 @@ import { nameOf, playerEnvironment } from './player-environment';
 import { takeNotes } from './present-notes';
 import { openPublication } from './publication';
 import { remarksText } from './remarks';
+import { previewedFiles } from '../documents/previewed-files';
 
 /** Resolves to whether the player opened. */
 export async function present(host: Host, argument: unknown, selected: unknown): Promise<boolean> {
@@ -135,11 +136,20 @@ async function inputOf(host: Host, argument: unknown, selected: unknown): Promis
   if (row.chapter !== undefined) return { chapter: row.chapter.id };
   const files = [selected].flat().filter((each) => each instanceof Uri);
   if (files.length > 1) return { files: files.map(String), title: nameOf(Uri.joinPath(files[0]!, '..')) };
-  const file = argument instanceof Uri ? argument : row.uri instanceof Uri ? row.uri : await presentableFile(host);
+  const named = [argument, row.uri].find((each) => each instanceof Uri);
+  const previewed = named === undefined ? previewedFiles() : [];
+  if (previewed.length > 1) return chooseNamesake(previewed);
+  const file = named ?? previewed[0] ?? (await presentableFile(host));
   if (file !== undefined) return { files: [file.toString()] };
   const chapters = [...CHAPTERS].map(([id, [label, description]]) => ({ id, label, description }));
   const chosen = await window.showQuickPick(chapters, { placeHolder: 'Select a chapter' });
   return chosen && { chapter: chosen.id };
+}
+
+async function chooseNamesake(files: readonly Uri[]): Promise<DeckInput | undefined> {
+  const items = files.map((uri) => ({ label: workspace.asRelativePath(uri), uri }));
+  const chosen = await window.showQuickPick(items, { placeHolder: 'Select the file of this preview' });
+  return chosen && { files: [chosen.uri.toString()] };
 }
 
 async function presentableFile({ views }: Host): Promise<Uri | undefined> {

@@ -11,11 +11,14 @@ import { writeSvg } from '../../formats/svg/write';
 import { plainNotes } from '../../notes/markdown/note-blocks';
 import { openSide } from '../compare/compare-sides';
 import type { Host } from '../host';
+import type { PinnedNote } from '../../rpc/messages';
 
 export interface StoryPicture {
   readonly svg: string;
   readonly title: string;
   readonly trace: Trace;
+  /** The notes of the scenario. */
+  readonly notes: readonly PinnedNote[];
 }
 
 /** Width for the lanes. A page is narrower than a window, and labels should be about as large as its text. */
@@ -45,9 +48,10 @@ export async function drawStory(uri: Uri, host: Host, thumbnail?: Pick<SvgOption
         svg: excerptSvg(trace, { ...story, ...thumbnail, pagePx: HOVER_WIDTH_PX }, HOVER_HEIGHT_PX),
         title,
         trace,
+        notes: pinned,
       };
     const notes = plainNotes(pinned.filter((note) => !isLinkNote(note))).sort((a, b) => a.event - b.event);
-    return { svg: [...writeSvg(trace, { ...story, pagePx: PAGE_PX, notes })].join(''), title, trace };
+    return { svg: [...writeSvg(trace, { ...story, pagePx: PAGE_PX, notes })].join(''), title, trace, notes: pinned };
   } finally {
     side.dispose();
   }

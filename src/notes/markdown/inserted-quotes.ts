@@ -7,8 +7,8 @@ import type { Block, PinnedNote } from '../../rpc/messages';
 import { inlineText } from './inline';
 import { parseMarkdown } from './markdown';
 import { markdownText } from './markdown-text';
-
-const LABEL = /^(?:Rule \(.+?\)|Remark by .+?|My remark):/;
+import { QUOTE_LABEL } from './quote-labels';
+import { fingerprintOf } from '../../base/hash';
 
 /** `rule` is Markdown. */
 export function ruleQuote(lesson: string, rule: string): string {
@@ -16,11 +16,15 @@ export function ruleQuote(lesson: string, rule: string): string {
 }
 
 /** `remark` is Markdown. */
-export function remarkQuote(author: string | undefined, remark: string): string {
-  return quoteOf(author === undefined ? 'My remark' : `Remark by ${markdownText(author)}`, remark);
+export function remarkQuote(author: string | undefined, remark: string, location?: string): string {
+  const label = author === undefined ? 'My remark' : `Remark by ${markdownText(author)}`;
+  return quoteOf(
+    location === undefined ? label : `${label} (${markdownText(location).replaceAll('$', '\\$')})`,
+    remark,
+  );
 }
 
-/** Returns each quote that the readers' notes may have been inserted as. */
+/** Returns each quote that the readers' notes may have been inserted as, without a location. */
 export function remarkQuotesOf(notes: readonly PinnedNote[]): string[] {
   return notes.flatMap(({ text, author, isInNotesFile }) =>
     isInNotesFile && text !== undefined ? [remarkQuote(author, text), remarkQuote(undefined, text)] : [],
@@ -30,19 +34,27 @@ export function remarkQuotesOf(notes: readonly PinnedNote[]): string[] {
 export function isInsertedQuoteAt(tokens: readonly Token[], at: number): boolean {
   if (tokens[at]?.type !== 'blockquote_open') return false;
   const source = tokens[at + 2]?.content ?? '';
-  return source.startsWith('**') && LABEL.test(source.slice(2));
+  return source.startsWith('**') && QUOTE_LABEL.test(source.slice(2));
 }
 
 /** Takes the parsed content of a quote. */
 export function isInsertedQuote([first]: readonly Block[]): boolean {
-  return first?.kind === 'paragraph' && LABEL.test(inlineText(first.inline));
+  return first?.kind === 'paragraph' && QUOTE_LABEL.test(inlineText(first.inline));
 }
 
-/** Whether a text has the quote, with any indentation and wrapping. A rule also counts if it was reworded. */
-export function hasQuote(markdown: string, quote: string): boolean {
+/** Whether a text has the label of a rule, with any indentation and wrapping. The rule may have been reworded. */
+export function hasRule(markdown: string, quote: string): boolean {
   const comparable = (text: string): string => text.replace(/[\s>]/g, '');
-  const ruleLabel = /^> \*\*Rule .+?:\*\*/.exec(quote)?.[0];
-  return comparable(markdown).includes(comparable(ruleLabel ?? quote));
+  return comparable(markdown).includes(comparable(quote.slice(0, quote.indexOf(':**'))));
+}
+
+/**
+ * Joins the blocks of an insertion, and ends its last quote with a comment. Git moves equal lines, such as blank ones,
+ * out of a conflict. The comment differs between insertions, so it still ends its paragraph after a merge.
+ */
+export function insertionText(blocks: readonly string[]): string {
+  const text = blocks.join('\n\n');
+  return blocks.at(-1)!.startsWith('>') ? `${text}\n> <!-- end ${fingerprintOf(text)} -->` : text;
 }
 
 function quoteOf(label: string, text: string): string {

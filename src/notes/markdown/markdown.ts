@@ -4,6 +4,7 @@
  */
 import MarkdownIt from 'markdown-it';
 import type { Token } from 'markdown-it';
+import { separateInsertedQuotes } from './quote-labels';
 
 /** Maximum nesting depth of quotes and lists. Deeper content is dropped. */
 export const MAX_NESTING = 24;
@@ -11,6 +12,7 @@ export const MAX_NESTING = 24;
 const FORMULA = /\$\$([^$]+)\$\$|(?<![\w$])\$([^$]+)\$(?![\w$])/y;
 
 const parser = new MarkdownIt({ html: true, linkify: true, maxNesting: MAX_NESTING });
+separateInsertedQuotes(parser);
 parser.validateLink = () => true;
 // A file name such as `notes.md` would be read as a domain.
 parser.linkify.set({ fuzzyLink: false });

@@ -1,9 +1,13 @@
 /** Omits the captions and remarks that repeat their picture in the Markdown preview. It is loaded on activation. */
 import type { Token } from 'markdown-it';
+import { END_MARKER, REMARK_LOCATION } from './quote-labels';
 
-/** Identifies a block by its source, with any indentation and wrapping. */
+/** Identifies a block by its source, with any indentation and wrapping, and with any location in a remark's label. */
 export function blockKey(tokens: readonly Token[]): string {
-  return tokens.map(({ type, content }) => type + content.replace(/\s+/g, ' ')).join();
+  return tokens
+    .filter(({ content }) => !END_MARKER.test(content))
+    .map(({ type, content }) => type + content.replace(REMARK_LOCATION, '').replace(/\s+/g, ' '))
+    .join();
 }
 
 /** `keysShownBy` returns the keys of the blocks that an image shows. They apply until the next image or heading. */
@@ -25,7 +29,8 @@ export function withoutRepeatedBlocks(
   return kept;
 }
 
-function blockAt(tokens: readonly Token[], open: number): Token[] {
+/** Returns the tokens from an opening token to its closing token. */
+export function blockAt(tokens: readonly Token[], open: number): Token[] {
   let close = open + 1;
   while (close < tokens.length && tokens[close]!.level > tokens[open]!.level) close++;
   return tokens.slice(open, close + 1);

@@ -33,6 +33,7 @@ import type { WrittenPrediction } from './written-questions';
 import { linkedRun } from '../workspace/moved-link';
 import { firstExecution } from '../run/executions';
 import { linkedEvent } from './linked-event';
+import { remarksIn } from '../../notes/user/inserted-remarks';
 
 const NO_STEP = 'The prediction is not asked, because its event is outside the diagram.';
 
@@ -66,11 +67,13 @@ export async function addMarkdown(
 ): Promise<string> {
   const { environment } = list;
   const fileName = environment.nameOf(file);
-  const { markdown, leaves, sections, pictures, outside, problems, linesOf } = await readMarkdown(
+  const { markdown, leaves, sections, pictures, outside, problems, linesOf, includesLine } = await readMarkdown(
     environment,
     file,
     chapter,
   );
+  const remarks = remarksIn(markdown).filter(({ line }) => includesLine(line));
+  if (remarks.length > 0) await environment.onRemarks?.(file, remarks);
   const anchors = new Set(leaves.flatMap(({ block }) => (block.kind === 'heading' ? [block.anchor] : [])));
   const document = {
     list,

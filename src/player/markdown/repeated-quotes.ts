@@ -5,6 +5,7 @@ import type { Block, PinnedNote } from '../../rpc/messages';
 import type { Page } from '../deck';
 import { blocksHtml } from '../html/blocks-html';
 import type { Leaf } from './leaves';
+import { REMARK_LOCATION } from '../../notes/markdown/quote-labels';
 
 /** Returns the keys of the quotes that would repeat the page of a whole run. */
 export function quotesShownOn({ lesson, omissions }: Page, notes: readonly PinnedNote[]): string[] {
@@ -22,5 +23,5 @@ export function isRepeatedQuote({ path }: Leaf, shown: readonly string[]): boole
 }
 
 function keyOf(blocks: readonly Block[]): string {
-  return blocksHtml(blocks).replace(/\s+/g, ' ');
+  return blocksHtml(blocks).replace(REMARK_LOCATION, '').replace(/\s+/g, ' ');
 }

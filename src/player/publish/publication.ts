@@ -9,6 +9,8 @@ import { omission } from '../workspace/deck-files';
 import type { PublishHost } from './ignore-rules';
 import { IGNORED, createPublishRule } from './publish-rule';
 import type { PublishRule, Selection } from './publish-rule';
+import type { InsertedRemark } from '../../notes/user/inserted-remarks';
+import { privateCopies, privateCopiesText } from '../../notes/user/private-copies';
 
 interface NotesFile {
   readonly address: string;
@@ -24,6 +26,8 @@ export interface Publication {
   check(file: string): Promise<string | undefined>;
   /** Like `check`, for the bases and the code of a scenario. A named scenario keeps them, with a warning. */
   checkDependencies(scenario: string, files: readonly string[]): Promise<string | undefined>;
+  /** Records a warning if an included document has copies of notes that are not allowed. */
+  checkRemarks(document: string, remarks: readonly InsertedRemark[], files: readonly NotesFile[]): Promise<void>;
   /** Records an included file, and the authors of the notes in it. */
   include(file: string, authors?: readonly string[]): void;
   /** Records how a broken path in an included file was resolved. */
@@ -69,6 +73,14 @@ export async function createPublication(host: PublishHost, selection: Selection)
         return reason;
       }
       return undefined;
+    },
+    async checkRemarks(document, remarks, files) {
+      const exclusions = await Promise.all(files.map(({ address }) => rule.exclusionOf(address)));
+      const privateNotes = files.flatMap(({ notes }, k) => (exclusions[k] === undefined ? [] : notes));
+      const sharedNotes = files.flatMap(({ notes }, k) => (exclusions[k] === undefined ? notes : []));
+      const copies = privateCopies(remarks, privateNotes, sharedNotes);
+      if (copies.length > 0)
+        disclosures.add(`${privateCopiesText(displayed(document), copies)} That text is included.`);
     },
     include,
     recordGuess,

@@ -19,7 +19,7 @@ export function publishedEnvironment<Full extends Environment>(
   publication: Publication,
   keyOf: (address: string) => Promise<string>,
 ): Full {
-  const restricted: Pick<Environment, 'list' | 'readText' | 'readBytes' | 'loadRun' | 'workspace'> = {
+  const restricted: Pick<Environment, 'list' | 'readText' | 'readBytes' | 'loadRun' | 'workspace' | 'onRemarks'> = {
     async list(folder) {
       const content = await full.list(folder);
       if (content === undefined) return undefined;
@@ -45,6 +45,11 @@ export function publishedEnvironment<Full extends Environment>(
       publication.include(key, authors);
       for (const guess of guesses) publication.recordGuess(key, guess);
       return { ...loaded, notes: await withPrivateMarks(publication, key, loaded.notes) };
+    },
+    async onRemarks(address, remarks) {
+      const { annotations = [] } = (await full.workspace?.()) ?? {};
+      const files = annotations.map(({ notesFile, notes }) => ({ address: notesFile, notes }));
+      await publication.checkRemarks(await keyOf(address), remarks, files);
     },
     async workspace() {
       const workspace = await full.workspace?.();

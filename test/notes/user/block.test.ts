@@ -10,6 +10,7 @@ import { plainNotes } from '../../../src/notes/markdown/note-blocks';
 import { withoutRepeatedBlocks } from '../../../src/notes/markdown/repeated-blocks';
 import { sentenceOf } from '../../../src/trace/lesson';
 import { bundledRun } from '../runs';
+import { separateInsertedQuotes } from '../../../src/notes/markdown/quote-labels';
 
 const NOT_CANCELLED = { isCancellationRequested: false };
 const { trace, text } = bundledRun('reply-lost');
@@ -138,8 +139,9 @@ test('omits an inserted result or remark below its picture, unless it is edited 
   const [picture, result] = ['- ![Diagram](a.faultline.svg)', `  *${sentenceOf(trace)!.text}*`];
   const remark = '  > **Remark by Anna:** We had **this**\n  > in May.';
   const others = ['  > **Rule (Lost reply):** Use a key.', `${remark} Twice.`, '# Next', result, remark];
-  const md = new MarkdownIt();
-  const kept = withoutRepeatedBlocks(md.parse([picture, result, remark, ...others].join('\n\n'), {}), () => shown);
+  const merged = `${remark.replace('Anna', 'Anna (step 3, “Lost (again)”)')}\n  > <!-- end 3fa2c1 -->\n${remark}\n${remark}`;
+  const md = new MarkdownIt({ html: true }).use(separateInsertedQuotes);
+  const kept = withoutRepeatedBlocks(md.parse([picture, result, merged, ...others].join('\n\n'), {}), () => shown);
   expect(md.renderer.render(kept, md.options, {})).toBe(md.render([picture, ...others].join('\n\n')));
 });
 

@@ -1,15 +1,9 @@
 /** The text that is inserted with a picture: its caption, the lesson's rule and the reader's own remarks. */
-import { window } from 'vscode';
 import type { Uri } from 'vscode';
-import { countText } from '../../../base/count';
-import { truncatedLine } from '../../../base/text';
 import { lessonTextOf } from '../../../notes/course/lessons';
 import { ruleQuote } from '../../../notes/markdown/inserted-quotes';
-import type { ReaderNote } from '../../../notes/user/notes-file';
 import { isSameAuthor } from '../../../notes/user/notes-name';
-import { pinReaderNote } from '../../../notes/user/pins';
 import { sentenceOf } from '../../../trace/lesson';
-import type { Trace } from '../../../trace/trace';
 import { scenarioIdOf } from '../../bundled-files';
 import { configuredAuthor } from '../../documents/note-author';
 import { notesFilesOfAll } from '../../documents/notes-files';
@@ -18,10 +12,11 @@ import { authorOf } from '../../documents/notes-target';
 import { forgetIgnoreRules, withPrivateMarks } from '../../documents/private-notes';
 import { workspaceVariants } from '../../documents/variants';
 import type { StoryPicture } from '../../export/story-picture';
-import { nameOf } from '../../files';
-
-const MAX_QUOTED_REMARKS = 5;
-const MAX_QUOTED_CHARS = 120;
+import { stepLocation } from '../../../notes/user/inserted-remarks';
+import type { Remark } from '../../../notes/user/inserted-remarks';
+import { pinReaderNotes, stepCaptions } from '../../../player/workspace/reader-notes';
+import type { PinnedNote } from '../../../rpc/messages';
+import { stepsOf } from '../../../why/steps';
 
 /** The caption of a variant is its result. A lesson needs no caption, because its rule follows the picture. */
 export async function captionAndRule(
@@ -37,7 +32,7 @@ export async function captionAndRule(
 }
 
 /** Resolves to the user's notes on some equal runs, in the order of their events. */
-export async function ownRemarks(runs: readonly Uri[], trace: Trace): Promise<ReaderNote[]> {
+export async function ownRemarks(runs: readonly Uri[], { trace, notes }: StoryPicture): Promise<Remark[]> {
   forgetIgnoreRules();
   const files = await withPrivateMarks(await notesFilesOfAll(runs));
   const own = files.flatMap((file) =>
@@ -45,23 +40,16 @@ export async function ownRemarks(runs: readonly Uri[], trace: Trace): Promise<Re
       ({ text, author = authorOf(file) ?? '' }) => text !== '' && isSameAuthor(author, configuredAuthor()),
     ),
   );
-  return own.sort((a, b) => pinReaderNote(a, trace).event - pinReaderNote(b, trace).event);
-}
-
-/** Asks before a private remark is copied. Resolves to the remarks to insert, or to undefined if the user cancels. */
-export async function confirmedRemarks(
-  remarks: readonly ReaderNote[],
-  target: Uri,
-): Promise<readonly ReaderNote[] | undefined> {
-  const privateRemarks = remarks.filter(({ isPrivate }) => isPrivate);
-  if (privateRemarks.length === 0) return remarks;
-  const [omit, include] = ['Omit Private Notes', 'Include Private Notes'];
-  const quoted = privateRemarks
-    .slice(0, MAX_QUOTED_REMARKS)
-    .map(({ text }) => `“${truncatedLine(text, MAX_QUOTED_CHARS)}”`);
-  const detail = [...quoted, `If you share ${nameOf(target)}, its readers see the inserted text.`].join('\n\n');
-  const question = `Insert ${countText(privateRemarks.length, 'private note')} with the diagram?`;
-  const choice = await window.showWarningMessage(question, { modal: true, detail }, omit, include);
-  if (choice === undefined) return undefined;
-  return choice === include ? remarks : remarks.filter(({ isPrivate }) => !isPrivate);
+  if (own.length === 0) return [];
+  const pinned = pinReaderNotes(own, trace, notes).sort((a, b) => a.event - b.event);
+  // The story includes each event with a note, so all readers' notes affect the numbers of its steps.
+  const readers = files.flatMap((file) => file.notes);
+  const noted = [...notes, ...pinReaderNotes(readers, trace, notes)].map(({ event }) => event);
+  const steps = stepsOf(trace, noted);
+  const captions = stepCaptions(trace, notes);
+  const locationOf = ({ event, until = event, lane }: PinnedNote): string => {
+    if (event >= 0) return stepLocation(steps.stepOf(event), steps.stepOf(until), captions(event));
+    return lane === undefined ? 'whole run' : `lane ${lane}`;
+  };
+  return pinned.map((note) => ({ ...note, text: note.text!, location: locationOf(note) }));
 }

@@ -1,10 +1,10 @@
 /** Writes the picture of a scenario, and inserts its link and its text into a document as one edit. */
 import { EndOfLine, Range, WorkspaceEdit, window, workspace } from 'vscode';
 import type { TextDocument, Uri } from 'vscode';
-import { hasQuote, remarkQuote } from '../../../notes/markdown/inserted-quotes';
+import { hasRule, insertionText, remarkQuote } from '../../../notes/markdown/inserted-quotes';
 import { verbatimTextOf } from '../../../notes/markdown/markdown';
 import { pictureMarkdown } from '../../../notes/user/inserted-picture';
-import type { ReaderNote } from '../../../notes/user/notes-file';
+import { remarkStatuses } from '../../../notes/user/inserted-remarks';
 import {
   additionTo,
   imageLinksIn,
@@ -17,9 +17,10 @@ import { encodableMarkdown, encodingObstacle } from '../../documents/encoding-gu
 import { linkedFile } from '../../documents/run-address';
 import { drawStory } from '../../export/story-picture';
 import type { Host } from '../../host';
-import { captionAndRule, confirmedRemarks, ownRemarks } from './inserted-text';
-import { linkedPictureOf, newPicturePath, replacementNotices, writePicture } from './picture-file';
+import { captionAndRule, ownRemarks } from './inserted-text';
+import { linkedPicturesOf, newPicturePath, replacementNotices, writePicture } from './picture-file';
 import type { StudyPlace } from './study-place';
+import { confirmedRemarks, rememberRemarks } from './remark-consent';
 
 export interface Insertion extends StudyPlace {
   readonly scenario: Uri;
@@ -42,17 +43,19 @@ export async function insertScenario(host: Host, insertion: Insertion): Promise<
   const { document, scenario, equalVariants = [] } = insertion;
   const story = await drawStory(scenario, host);
   const { caption, rule } = await captionAndRule(scenario, story);
-  const linked = await linkedPictureOf(scenario, document.getText(), document.uri);
+  const links = await linkedPicturesOf(scenario, document.getText(), document.uri);
+  const [linked] = links;
   const existing = insertion.extendsExisting ? linked : undefined;
   const present = existing ? insertedTextAt(document.getText(), existing.line) : '';
 
-  const missing: ReaderNote[] = [];
-  for (const note of await ownRemarks([scenario, ...equalVariants], story.trace))
-    if (!hasQuote(present, await encodableMarkdown(document, remarkQuote(note.author, note.text)))) missing.push(note);
-  const remarks = await confirmedRemarks(missing, document.uri);
+  const own = await ownRemarks([scenario, ...equalVariants], story);
+  const paths = links.map((link) => link.path);
+  const statuses = remarkStatuses(own, document.getText(), paths).filter(({ isPresent }) => !(existing && isPresent));
+  const target = { document: document.uri, hasPicture: linked !== undefined, memory: host.memory };
+  const remarks = await confirmedRemarks(statuses, target);
   if (remarks === undefined) return undefined;
-  const rules = rule === undefined || hasQuote(present, rule) ? [] : [rule];
-  const quotes = [...rules, ...remarks.map(({ author, text }) => remarkQuote(author, text))];
+  const rules = rule === undefined || hasRule(present, rule) ? [] : [rule];
+  const quotes = [...rules, ...remarks.map(({ author, text, location }) => remarkQuote(author, text, location))];
   const obstacle = await encodingObstacle(document, verbatimTextOf(quotes.join('\n\n')));
   if (obstacle !== undefined) throw new Error(obstacle);
 
@@ -63,9 +66,11 @@ export async function insertScenario(host: Host, insertion: Insertion): Promise<
   if (existing !== undefined && quotes.length === 0) return { picture, range: document.lineAt(existing.line).range };
 
   const blocks = existing ? quotes : [pictureMarkdown(path, story.title, caption), ...quotes];
-  const text = await encodableMarkdown(document, blocks.join('\n\n'));
+  const text = await encodableMarkdown(document, insertionText(blocks));
   const edit = existing ? additionTo(document.getText(), existing.line, text) : planEdit(insertion, text);
-  return { picture, range: await apply(document, edit) };
+  const range = await apply(document, edit);
+  await rememberRemarks(host.memory, remarks);
+  return { picture, range };
 }
 
 /** The broken link is searched again, because the text can change while the picture is drawn. */

@@ -23,6 +23,11 @@ export interface StoredPicture {
   readonly scenario: Uri;
 }
 
+interface PictureLink {
+  readonly path: string;
+  readonly line: number;
+}
+
 export interface WrittenPicture {
   readonly name: string;
   readonly hadConflict: boolean;
@@ -41,17 +46,14 @@ export async function readPicture(path: string, document: Uri): Promise<StoredPi
   return { uri, svg, scenario };
 }
 
-/** Resolves to the first link of a document to a picture of the scenario. */
-export async function linkedPictureOf(
-  scenario: Uri,
-  markdown: string,
-  document: Uri,
-): Promise<{ readonly path: string; readonly line: number } | undefined> {
+/** Resolves to the links of a document to pictures of the scenario. */
+export async function linkedPicturesOf(scenario: Uri, markdown: string, document: Uri): Promise<PictureLink[]> {
+  const links: PictureLink[] = [];
   for (const { src, line } of imageLinksIn(markdown)) {
     const path = picturePath(src);
-    if (path !== undefined && (await isPictureOf(scenario, path, document))) return { path, line };
+    if (path !== undefined && (await isPictureOf(scenario, path, document))) links.push({ path, line });
   }
-  return undefined;
+  return links;
 }
 
 /** Resolves to the first path beside the document that is free or already holds a picture of the scenario. */

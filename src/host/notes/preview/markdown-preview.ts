@@ -13,6 +13,8 @@ import { withoutRepeatedBlocks } from '../../../notes/markdown/repeated-blocks';
 import { isNotesFile } from '../../../notes/user/notes-name';
 import { picturePath } from '../../../notes/user/picture-path';
 import { previewLocationLink } from '../../../notes/user/location-name';
+import { separateInsertedQuotes } from '../../../notes/markdown/quote-labels';
+import { recordPreview } from '../../documents/previewed-files';
 
 /** The preview's renderer. Its version may differ from ours, so only the API common to all versions is used. */
 export type MarkdownIt = ReturnType<typeof markdownIt>;
@@ -54,6 +56,7 @@ export function createMarkdownPreview(onError: (error: unknown) => void): Markdo
   return {
     extend(md) {
       subscription ??= listen();
+      separateInsertedQuotes(md);
       const fence = md.renderer.rules.fence;
       md.renderer.rules.fence = (tokens, at, options, env, self) => {
         const token = tokens[at]!;
@@ -81,6 +84,8 @@ export function createMarkdownPreview(onError: (error: unknown) => void): Markdo
       };
       const render = md.renderer.render.bind(md.renderer);
       md.renderer.render = (tokens, options, env) => {
+        const { document, isPreview } = renderTargetOf(env);
+        if (isPreview && document !== undefined) recordPreview(document);
         const kept = withoutRepeatedBlocks(tokens, (token) => blocksShownBy(token, env));
         return render(kept, options, env);
       };

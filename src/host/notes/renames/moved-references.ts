@@ -51,8 +51,13 @@ export async function updateMarkdown(
 ): Promise<void> {
   const links = new Map(notesFiles.map(({ newUri, link }) => [newUri.toString(), link]));
   const all = [...moves, ...notesFiles];
-  const files = [...(await filesWith('.md', all)), ...(await otherStudyFiles(moves))];
+  const files = await markdownFiles(all);
   await mapConcurrently(files, (uri) => updateFile(uri, all, followRuns, onError, links.get(uri.toString())));
+}
+
+/** Resolves to the files that can have links to runs or inserted text. */
+export async function markdownFiles(moves: readonly Renamed[]): Promise<Uri[]> {
+  return [...(await filesWith('.md', moves)), ...(await otherStudyFiles(moves))];
 }
 
 /** Only a workspace with inserted pictures is searched for study notes that have another extension. */

@@ -31,6 +31,7 @@ export function followRenames(host: Host): Disposable {
     await updatePictures(moves, onError);
     const notesFiles = await (await import('./moved-notes')).moveNotesFiles(host, moves, rename);
     await updateMarkdown(moves, notesFiles, onError);
+    await (await import('./remaining-copies')).reportRemainingCopies(notesFiles, onError);
   }
 
   /** An edit, unlike `workspace.fs.rename`, keeps the unsaved text of the file. */

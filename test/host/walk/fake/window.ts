@@ -27,11 +27,17 @@ interface TreeProvider {
   getTreeItem(item: unknown): { command?: { command: string; arguments: unknown[] } };
 }
 
+interface RecordingEditor {
+  openCustomDocument(uri: Uri): unknown;
+  resolveCustomEditor(document: unknown, panel: Panel): void;
+}
+
 export const FOLDER = '/work';
 export const SUBFOLDER = `${FOLDER}/moved`;
 /** The folder that the user selects in a save dialog. */
 export const CHOSEN_FOLDER = '/chosen';
 export const DIAGRAM = 'faultline.scenario';
+export const RECORDING = 'faultline.recording';
 const EXTENSION = new Uri('extension', '/');
 
 const KEYBINDINGS: { key: string; command: string }[] = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
@@ -43,7 +49,11 @@ export class FakeWindow {
   readonly clock = new Clock();
   readonly disk: Disk;
   readonly documents: Documents;
-  readonly tabs = new Tabs(this.clock, async (uri, panel) => this.resolveEditor(await this.documents.open(uri), panel));
+  readonly tabs = new Tabs(this.clock, async (uri, panel) => {
+    const recordings = this.recordingEditors.get(panel.viewType);
+    if (recordings === undefined) return this.resolveEditor(await this.documents.open(uri), panel);
+    return recordings.resolveCustomEditor(recordings.openCustomDocument(uri), panel);
+  });
   focusedTree: string | undefined;
   /** The newest panel that is no editor of a file. */
   htmlPanel: HtmlPanel | undefined;
@@ -76,6 +86,7 @@ export class FakeWindow {
   private readonly deleted = new EventEmitter<{ files: Uri[] }>();
   private readonly watchers: Disposable[] = [];
   private subscriptions: Disposable[] = [];
+  private readonly recordingEditors = new Map<string, RecordingEditor>();
   private resolveEditor: (document: TextDocument, panel: Panel) => void = () => {};
   private bundled: Record<'stat' | 'readFile' | 'readDirectory', (uri: Uri) => Promise<never>> | undefined;
 
@@ -333,7 +344,11 @@ export class FakeWindow {
         this.commands.set(`${id}.focus`, () => (this.focusedTree = id));
         return orInert({ visible: this.options.showsTrees === true, onDidChangeVisibility: this.treeVisibility.event });
       },
-      registerCustomEditorProvider: (viewType: string, provider: { resolveCustomTextEditor(): void }) => {
+      registerCustomEditorProvider: (
+        viewType: string,
+        provider: RecordingEditor & { resolveCustomTextEditor(): void },
+      ) => {
+        if (viewType === RECORDING) this.recordingEditors.set(viewType, provider);
         if (viewType === DIAGRAM) this.resolveEditor = provider.resolveCustomTextEditor.bind(provider);
         return inert;
       },

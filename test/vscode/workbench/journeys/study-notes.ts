@@ -40,7 +40,7 @@ export async function annotateStudyNotes(workbench: Workbench): Promise<void> {
   await page.locator('.view-line', { hasText: PICTURE }).waitFor();
   await workbench.execute('workbench.action.files.save');
   await expect.poll(() => workbench.readFile(NOTES)).toContain(`${BULLET}\n\n      ![Space-time diagram: `);
-  expect(workbench.readFile(NOTES)).toContain(`> **My remark:** ${OWN_NOTE}`);
+  expect(workbench.readFile(NOTES)).toMatch(new RegExp(`> \\*\\*My remark \\(step \\d.*\\):\\*\\* ${OWN_NOTE}`));
   expect(workbench.readFile(FOREIGN.path)).toBe(FOREIGN.text);
 
   await workbench.writeFile(
@@ -56,7 +56,6 @@ export async function annotateStudyNotes(workbench: Workbench): Promise<void> {
   await preview.locator('.faultline-steps button[aria-label="Next"]').click();
   await expect.poll(() => preview.locator('.faultline-words').innerText()).toContain('alice writes “hello”');
   await workbench.screenshot('inserted-diagram');
-  await workbench.reset();
   await stepThroughExport(workbench);
 }
 
@@ -72,8 +71,8 @@ async function followPassage(workbench: Workbench, passage: Locator): Promise<vo
   await workbench.execute('workbench.action.files.save');
 }
 
+/** The preview of the study notes is the active tab. */
 async function stepThroughExport(workbench: Workbench): Promise<void> {
-  await workbench.openFile(NOTES);
   const exported = workbench.execute('faultline.exportPlayer');
   await workbench.page.getByRole('option', { name: 'All Chapters' }).click();
   await acceptSaveDialog(workbench.page, /club-notes\.html$/);

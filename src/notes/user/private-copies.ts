@@ -1,0 +1,41 @@
+/** Finds the remarks in study notes that were copied from notes that are now private. */
+import { memoize } from '../../base/memoize';
+import { mayShareAuthor, quotedCaption, wordsOfNote } from './inserted-remarks';
+import type { InsertedRemark } from './inserted-remarks';
+import type { ReaderNote } from './notes-file';
+
+/** A shorter text can be a part of an unrelated remark. */
+const MIN_CONTAINED_CHARS = 20;
+/** The share of the longer text's words that an edited copy keeps. */
+const MIN_SHARED_WORDS = 0.6;
+
+/** An edited remark counts if it has the step or most words of a private note. A copy of a shared note never counts. */
+export function privateCopies(
+  remarks: readonly InsertedRemark[],
+  privateNotes: readonly ReaderNote[],
+  sharedNotes: readonly ReaderNote[],
+): InsertedRemark[] {
+  const wordsOf = memoize(wordsOfNote);
+  return remarks.filter(({ author, location, words }) => {
+    const isByAuthor = (note: ReaderNote): boolean => note.text !== '' && mayShareAuthor(note.author, author);
+    const mayBeSource = ({ heading, text }: ReaderNote): boolean =>
+      location?.endsWith(quotedCaption(heading)) === true || resembles(words, wordsOf(text));
+    if (!privateNotes.filter(isByAuthor).some(mayBeSource)) return false;
+    return !sharedNotes.filter(isByAuthor).some(({ text }) => wordsOf(text) === words);
+  });
+}
+
+/** The sentence has no private text, because it can end up in a build log. */
+export function privateCopiesText(document: string, copies: readonly InsertedRemark[]): string {
+  const lines = copies.map(({ line }) => line + 1).join(', ');
+  return copies.length === 1
+    ? `${document} has a remark that matches a private note, at line ${lines}.`
+    : `${document} has remarks that match private notes, at lines ${lines}.`;
+}
+
+function resembles(remark: string, note: string): boolean {
+  if (note.length >= MIN_CONTAINED_CHARS && remark.includes(note)) return true;
+  const [inRemark, inNote] = [new Set(remark.split(' ')), new Set(note.split(' '))];
+  const shared = [...inRemark].filter((word) => inNote.has(word));
+  return shared.length >= MIN_SHARED_WORDS * Math.max(inRemark.size, inNote.size);
+}
