@@ -212,13 +212,10 @@ quorum reads and writes:
   russian: [кворум, кворум чтения, кворум записи, чтение и запись по кворуму, операции записи и чтения по кворуму]
   related: [consistency level, replication factor, ScyllaDB]
   start: quorum-overlaps
-quorum size:
-  aliases: [choosing w and r]
-  russian: [размер кворума]
-  start: quorum-too-small
 stale read:
   aliases: [stale data, stale value]
   russian: [устаревшее чтение, устаревшие данные]
+  related: [quorum size, choosing w and r, размер кворума]
   start: quorum-too-small
 cross-channel timing dependency:
   aliases: [two channels, two communication channels]

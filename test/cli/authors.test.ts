@@ -6,7 +6,7 @@ import { faultline, file, installProgram, pathOf } from './program';
 installProgram();
 
 test.each([
-  ['quorum size', 'quorum-too-small'],
+  ['quorum size', 'quorum-small'],
   ['transactions one by one', 'serial-single'],
 ])('a search for “%s” has %s among the first three', async (query, id) => {
   const rows = (await faultline('scenarios', '--search', query)).out.split('\n').slice(1, 4);

@@ -1,7 +1,7 @@
 faultline: 1
 title: "Stale read: quorums with w = r = 1 do not overlap"
 about: With three replicas, alice’s write and bob’s read each wait for only one response. bob’s first response comes from a replica that has not received the write.
-topics: [stale read, quorum reads and writes, leaderless replication, quorum size]
+topics: [stale read, quorum reads and writes, leaderless replication]
 model: quorum-store
 covers: [R14]
 params: { n: 3, r: 1, w: 1, repair: false }
