@@ -79,6 +79,8 @@ describe('a wrong clock', () => {
     [clock('node: node-1, at: 1s, jump: -20s'), 'monotonic 2 s'],
     ['clocks: { node-1: { offset: 5s } }', 'monotonic 2 s'],
   ])('with %j labels a lease check “%s”', (change, label) => {
-    expect([...writeSvg(runOf(LEASE + change).trace)].join('').replace(/\s/g, ' ')).toContain(`>${label}<`);
+    const svg = [...writeSvg(runOf(LEASE + change).trace)].join('');
+    const lines = svg.match(/(?<=chip reading"[^>]*>)[^<]+/g)!;
+    expect(lines.join(' ').replace(/\s+/g, ' ')).toContain(label);
   });
 });
