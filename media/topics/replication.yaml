@@ -215,6 +215,7 @@ quorum reads and writes:
 stale read:
   aliases: [stale data, stale value]
   russian: [устаревшее чтение, устаревшие данные]
+  related: [quorum size, choosing w and r, размер кворума]
   start: quorum-too-small
 cross-channel timing dependency:
   aliases: [two channels, two communication channels]
