@@ -3,13 +3,14 @@ import { QuickPickItemKind } from 'vscode';
 import type { QuickPickItem } from 'vscode';
 import type { Model } from '../../../kernel/api/model';
 import { MODELS, findModel } from '../../../models/registry';
-import { chaptersOf } from '../../../notes/course/chapters';
+import { chapterLabel, chaptersOf } from '../../../notes/course/chapters';
 import type { Gallery, GalleryScenario } from '../../../notes/course/gallery';
 import { createScenarioSearch, noScenarioText } from '../../../notes/search/scenarios';
 import type { SearchEntry } from '../../../notes/search/search-index';
 import type { Host } from '../../host';
 import { showSearchPick } from '../../search-pick';
 import type { SearchChoices } from '../../search-pick';
+import { bookEdition } from '../../settings';
 
 export type ModelChoice = QuickPickItem & { readonly model?: Model };
 
@@ -35,7 +36,7 @@ export function modelChoices<T extends QuickPickItem = never>(
     names: [model.id, model.title].map((name) => ({ name, weight: 1.1 })),
     text: model.summary,
   }));
-  const searchScenarios = createScenarioSearch<T | ModelChoice>(gallery, [...leading, ...entries]);
+  const searchScenarios = createScenarioSearch<T | ModelChoice>(gallery, [...leading, ...entries], bookEdition());
   return {
     all: [...leading.map(({ item }) => item), ...byChapter(gallery)],
     search(query) {
@@ -61,8 +62,7 @@ function byChapter(gallery: Gallery): ModelChoice[] {
   return ids.flatMap((id): ModelChoice[] => {
     const models = MODELS.filter(({ chapter }) => chapter === id);
     if (models.length === 0) return [];
-    const chapter = chapters.find((each) => each.id === id);
-    const label = !chapter ? id : chapter.topic === '' ? chapter.title : `${chapter.title} · ${chapter.topic}`;
+    const label = chapterLabel(id, bookEdition());
     return [{ label, kind: QuickPickItemKind.Separator }, ...models.map(choiceOf)];
   });
 }
