@@ -213,7 +213,8 @@ function reportJson(run: Explained, report: WhyReport): object {
   if (report.violation === undefined) {
     const remedies = report.safeguards.filter(({ isRemedy }) => isRemedy).map(changeJson);
     const safeguards = report.safeguards.filter(({ isRemedy }) => !isRemedy).map(changeJson);
-    if (report.recovered === undefined) return { causes: [], remedies, safeguards };
+    const remarks = report.caveats?.length ? report.caveats : undefined;
+    if (report.recovered === undefined) return { causes: [], remedies, safeguards, remarks };
     // A violation that a longer run resolves is still in the trace, so it has the fields of any other violation.
     const causes = { needed: [], notNeeded: [], remarks: [] };
     const recovered = reportFrom({ violation: report.recovered, causes, remedies: NO_REMEDIES }, trace, steps);
