@@ -15,7 +15,7 @@ const { parseScenario, MODELS, startRun, advance, pinNote, storyEvents, groupMom
   export { storyEvents } from './src/trace/story/story';
   export { groupMoments } from './src/diagram/structure/moments';
   export { describeWithNode } from './src/trace/labels/transcript';
-  export { formatTime } from './src/base/time';
+  export { formatTime } from './src/base/wording/time';
 `);
 /** Number of rows that fit a 1280 × 800 window. */
 const ROWS_PER_WINDOW = 22;

@@ -1,5 +1,5 @@
 /** Equality, size, freezing and canonical serialization of plain data. */
-import { changedBetween, isShared, knownEqualPrefix } from './persistent-proxies';
+import { changedBetween, isShared, knownEqualPrefix } from './structures/persistent-proxies';
 
 /** Immutable, JSON-shaped data: message bodies, process states, operation arguments. */
 export type Plain = null | boolean | number | string | readonly Plain[] | PlainObject;

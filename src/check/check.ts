@@ -5,8 +5,8 @@
  * 2015).
  */
 import type { Plain } from '../base/plain';
-import { countText } from '../base/count';
-import { plainText } from '../base/text';
+import { countText } from '../base/wording/count';
+import { plainText } from '../base/wording/text';
 import { operationText } from './history';
 import type { History, HistoryOperation } from './history';
 import { startFirstViolationSearch } from './object';

@@ -8,7 +8,7 @@
  * carol's read may return 0 during the write. It conflicts with bob's read, because it would be legal if it overlapped
  * that read.
  */
-import { firstWhere } from '../base/binary-search';
+import { firstWhere } from '../base/structures/binary-search';
 import { deepEqual } from '../base/plain';
 import { check } from './check';
 import type { CheckOptions } from './check';

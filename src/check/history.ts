@@ -10,7 +10,7 @@ import type { Plain } from '../base/plain';
 import type { EventDetails, OperationStatus } from '../kernel/event';
 import { nodeOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
-import { plainText } from '../base/text';
+import { plainText } from '../base/wording/text';
 
 export interface HistoryOperation {
   /** The client that invoked the operation. */

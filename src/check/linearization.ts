@@ -7,7 +7,7 @@
  */
 import type { Plain } from '../base/plain';
 import { startCheck } from './check';
-import { plainText } from '../base/text';
+import { plainText } from '../base/wording/text';
 import type { CheckOptions } from './check';
 import type { History, HistoryOperation } from './history';
 import { operationText } from './history';

@@ -1,4 +1,4 @@
-import { grown } from '../base/collections';
+import { grown } from '../base/structures/collections';
 
 /** A hash set of fixed-width rows of 32-bit integers. Rows are compared in full, so there are no false positives. */
 export interface RowSet {

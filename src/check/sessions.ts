@@ -7,8 +7,8 @@
  * session has read. If two writes both have versions, the higher version is newer. Otherwise a write is newer if it
  * started after the other ended. Overlapping writes never cause a violation.
  */
-import { firstWhere } from '../base/binary-search';
-import { countText } from '../base/count';
+import { firstWhere } from '../base/structures/binary-search';
+import { countText } from '../base/wording/count';
 import type { Plain } from '../base/plain';
 import type { Model } from '../kernel/api/model';
 import { operationStart, operationEnd, operationText } from './history';

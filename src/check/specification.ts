@@ -8,7 +8,7 @@
  */
 import type { Plain, PlainObject } from '../base/plain';
 import type { Model } from '../kernel/api/model';
-import { plainText } from '../base/text';
+import { plainText } from '../base/wording/text';
 import type { HistoryOperation } from './history';
 
 /** The part of a specification that the search uses. */

@@ -1,5 +1,5 @@
 /** Parses the arguments of a command: `--name value`, `--name=value`, `--flag`, and files. */
-import { nearest } from '../base/suggest';
+import { nearest } from '../base/wording/suggest';
 import { withSlashes } from './paths';
 
 export interface Option {

@@ -2,7 +2,7 @@
 import { skill } from './commands/skill';
 import { newProtocol } from './commands/new';
 import { docs } from './commands/docs';
-import { nearest } from '../base/suggest';
+import { nearest } from '../base/wording/suggest';
 import { parseArgs } from './args';
 import { version } from './bundled';
 import { check } from './commands/check';

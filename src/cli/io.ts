@@ -1,7 +1,7 @@
 /** CLI output: results go to standard output, diagnostics to standard error. */
-import { nearest } from '../base/suggest';
+import { nearest } from '../base/wording/suggest';
 import type { Problem } from '../base/problem';
-import { oneLine } from '../base/text';
+import { oneLine } from '../base/wording/text';
 import { fileErrorCause } from './file-error';
 
 export interface Io {

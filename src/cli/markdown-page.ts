@@ -1,5 +1,5 @@
 /** Prints a bundled Markdown page, or one section of it. */
-import { nearest } from '../base/suggest';
+import { nearest } from '../base/wording/suggest';
 import { outlineOf } from '../notes/markdown/headings';
 import type { Args } from './args';
 import { EXIT, reportError } from './io';

@@ -2,9 +2,9 @@
 import { existsSync, statSync } from 'node:fs';
 import { lstat, readdir, realpath, stat } from 'node:fs/promises';
 import { dirname, isAbsolute, parse, resolve } from 'node:path';
-import { addTo } from '../base/collections';
-import { foldedPath } from '../base/file-names';
-import { baseName } from '../base/relative-path';
+import { addTo } from '../base/structures/collections';
+import { foldedPath } from '../base/files/file-names';
+import { baseName } from '../base/files/relative-path';
 import { decodeFile, decodeFileText, guessWarning } from '../formats/io/normalize';
 import { diskSpelling } from '../notes/user/disk-spelling';
 import { nodeDisk } from '../notes/user/node-disk';

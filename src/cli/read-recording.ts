@@ -1,6 +1,6 @@
 /** Reads a recording for any command: a file, a pipe, or a folder or several files as one run. */
 import { basename } from 'node:path';
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import type { Problem } from '../base/problem';
 import { FolderError, joinFiles, logsIn } from '../formats/files/folder';
 import { FORMATS, detectFormat, explainNoFormat, formatByFileName, formatById } from '../formats/formats';

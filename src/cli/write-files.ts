@@ -7,7 +7,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { reservedNameProblem } from '../base/file-names';
+import { reservedNameProblem } from '../base/files/file-names';
 import { fileErrorCause, isFileError } from './file-error';
 import { withCleanup } from './interrupt';
 import { EXIT } from './io';

@@ -1,10 +1,10 @@
 /**
  * Writes a transcript with one readable line per event, in aligned columns, for terminals, golden files and sharing.
  */
-import { countText } from '../base/count';
+import { countText } from '../base/wording/count';
 import { describe } from '../trace/labels/transcript';
-import { formatTime } from '../base/time';
-import { oneLine, truncateText } from '../base/text';
+import { formatTime } from '../base/wording/time';
+import { oneLine, truncateText } from '../base/wording/text';
 import { nodeOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
 

@@ -7,7 +7,7 @@
  */
 import { Disposable, EventEmitter, FileSystemError, FileType, MarkdownString, Uri, workspace } from 'vscode';
 import type { FileChangeEvent, FileStat, FileSystemProvider } from 'vscode';
-import { memoizeLoad } from '../base/memoize';
+import { memoizeLoad } from '../base/structures/memoize';
 import { entryAt, folderIndex } from './bundled-tree';
 import type { FolderIndex } from './bundled-tree';
 

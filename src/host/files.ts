@@ -1,11 +1,11 @@
 /** Reads and watches single files, consistently with VS Code's own editors. */
 import { Disposable, FileSystemError, FileType, RelativePattern, Uri, window, workspace } from 'vscode';
 import type { CancellationToken, GlobPattern } from 'vscode';
-import { isAppleDouble } from '../base/file-names';
-import { baseName } from '../base/relative-path';
+import { isAppleDouble } from '../base/files/file-names';
+import { baseName } from '../base/files/relative-path';
 import { isSameUri, pathInside } from './uris';
 import { decodeFile, guessWarning } from '../formats/io/normalize';
-import { decodeUtf8, isUtf8 } from '../base/utf8';
+import { decodeUtf8, isUtf8 } from '../base/files/utf8';
 import { detectUtf16 } from '../formats/io/utf16';
 
 /** Number of concurrent reads. Each may be a round trip to a remote machine. */

@@ -1,5 +1,5 @@
 /** Finds an unused file name, so that a copy never overwrites an existing file. */
-import { portableName } from '../base/file-names';
+import { portableName } from '../base/files/file-names';
 
 /**
  * Returns `name`, or adds `-2`, `-3`… before its extension: `reply-lost.scenario.yaml` → `reply-lost-2.scenario.yaml`.

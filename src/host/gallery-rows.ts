@@ -1,7 +1,7 @@
 /** The labels, marks and commands of the rows in the *Chapters* view. Loaded when the view is first shown. */
 import { MarkdownString, ThemeColor, ThemeIcon, TreeItem, TreeItemCollapsibleState } from 'vscode';
 import type { AccessibilityInformation } from 'vscode';
-import { countText } from '../base/count';
+import { countText } from '../base/wording/count';
 import type { Edition } from '../base/edition';
 import { figureNumberOf, reproducedFigureOf } from '../notes/book/figures';
 import { movedToText, sectionTitle } from '../notes/book/path-sections';

@@ -1,7 +1,7 @@
 /** The tree view of bundled notes and scenarios in the activity bar. */
 import { Disposable, EventEmitter, commands, window } from 'vscode';
 import type { TreeDataProvider } from 'vscode';
-import { memoizeLoad } from '../base/memoize';
+import { memoizeLoad } from '../base/structures/memoize';
 import { scenarioIdOf } from './bundled-files';
 import { offerFirstLesson } from './first-scenario';
 import { childrenOf, findItem, isListed, rootItems, rowOf, scenariosIn, withListedChildren } from './gallery-items';

@@ -1,6 +1,6 @@
 /** The index of bundled scenarios and notes. It is generated at build time and loaded on first use. */
 import { Uri, workspace } from 'vscode';
-import { memoizeLoad } from '../base/memoize';
+import { memoizeLoad } from '../base/structures/memoize';
 import type { Gallery, GalleryFile } from '../notes/course/gallery';
 import { bundledUri } from './bundled-files';
 

@@ -1,7 +1,7 @@
 /** The tree view of the workspace's scenarios and traces in the activity bar. */
 import { Disposable, EventEmitter, ThemeIcon, TreeItem, Uri, commands, window, workspace } from 'vscode';
 import type { TreeDataProvider, TreeDragAndDropController } from 'vscode';
-import { baseName } from '../base/relative-path';
+import { baseName } from '../base/files/relative-path';
 import { findFiles, readText } from './files';
 import { writtenTitle } from './listed-file';
 import type { ListedFile, WorkspaceRow } from './listed-file';

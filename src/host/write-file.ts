@@ -4,8 +4,8 @@
  */
 import { Uri, workspace } from 'vscode';
 import type { TextDocument } from 'vscode';
-import { reservedNameProblem } from '../base/file-names';
-import { baseName } from '../base/relative-path';
+import { reservedNameProblem } from '../base/files/file-names';
+import { baseName } from '../base/files/relative-path';
 import { isNotesFile } from '../notes/user/notes-name';
 
 /** A write that failed. Its message is for the user. */

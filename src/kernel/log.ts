@@ -5,7 +5,7 @@
  * fixed part of an event takes 27 bytes, and cloning is one copy per column. Only `detail`, which differs by kind, is
  * an object.
  */
-import { grown } from '../base/collections';
+import { grown } from '../base/structures/collections';
 import { KIND } from './event';
 import type { PlainObject } from '../base/plain';
 import type { EventDetail, EventDetails } from './event';

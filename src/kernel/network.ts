@@ -4,7 +4,7 @@
  * Each directed link has its own random stream, and is created on first use. The k-th message on a link always draws
  * the same four numbers, so a change to one message does not affect the others.
  */
-import { grown } from '../base/collections';
+import { grown } from '../base/structures/collections';
 import type { Cut } from './event';
 import { sampleUs } from './distribution';
 import { ln } from './exact-math';

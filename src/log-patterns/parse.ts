@@ -1,6 +1,6 @@
 /** Parses and validates a pattern file. */
 import type { Problem } from '../base/problem';
-import { nearest } from '../base/suggest';
+import { nearest } from '../base/wording/suggest';
 import { compileExpression } from '../formats/cluster/rules/expression';
 import type { Expression } from '../formats/cluster/rules/expression';
 import { INDEX_VARIABLE, PROCESS_GROUP } from '../formats/cluster/rules/patterns';

@@ -1,5 +1,5 @@
 /** The bundled puzzles. Their files are in media/puzzles. */
-import { baseName } from '../base/relative-path';
+import { baseName } from '../base/files/relative-path';
 
 export interface Puzzle {
   readonly id: string;

@@ -3,7 +3,7 @@
  * likely failures first: no fault, every single fault, other seeds, pairs of faults, and then random schedules with more.
  */
 import type { Problem } from '../base/problem';
-import { baseName } from '../base/relative-path';
+import { baseName } from '../base/files/relative-path';
 import { startExploring } from '../explore/explore';
 import type { ExploreJob } from '../explore/explore';
 import type { Goal } from '../explore/goal';

@@ -1,6 +1,6 @@
 /** The one-line verdicts of the judge. */
-import { countText, groupedCountText } from '../base/count';
-import { baseName } from '../base/relative-path';
+import { countText, groupedCountText } from '../base/wording/count';
+import { baseName } from '../base/files/relative-path';
 import { historyOf } from '../check/history';
 import type { HistoryOperation } from '../check/history';
 import { findViolation } from '../explore/goal';
@@ -15,7 +15,7 @@ import type { ExploredFaultKind } from '../scenario/explore-options';
 import { runScenario } from '../scenario/run/run';
 import type { Outcome } from '../scenario/run/run';
 import type { Scenario } from '../scenario/scenario';
-import { oneLine, plainText } from '../base/text';
+import { oneLine, plainText } from '../base/wording/text';
 import { KIND } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 import type { MinimalFailure } from './failure';

@@ -2,7 +2,7 @@
  * Recognizes the traces that a program starts by itself, such as a queue's check for stalled jobs. A script's trace can
  * have the same span kinds, so the evidence is the rest of what its process does.
  */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { textOf } from '../spans/attributes';
 import type { Process, Span } from '../spans/span';
 import { rootOf } from '../spans/trace-groups';

@@ -2,7 +2,7 @@
  * Maintains the live trace. Spans are buffered in arrival order, and the trace is rebuilt at most once a second. A
  * message with only one end can therefore become an arrow later.
  */
-import { countText, grouped } from '../base/count';
+import { countText, grouped } from '../base/wording/count';
 import type { MapOptions, Pause } from '../formats/spans/map';
 import { MIN_SIMILAR, isSimilar } from '../span-analysis/trace-list';
 import { createOrigin } from '../spans/span';

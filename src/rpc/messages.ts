@@ -58,7 +58,7 @@ import type { RunSections } from './run-sections';
 import type { VariantList, VariantOutcome } from './variants';
 import type { StoryPair } from './story-pair';
 import type { SideIndex } from '../base/pair';
-import type { StepPosition } from '../base/step-counter';
+import type { StepPosition } from '../base/wording/step-counter';
 import type { ControlTrack } from '../base/control';
 import type { ControlTarget, ControlsState, PreviewRequest } from './controls';
 import type { Highlight } from '../trace/highlight';

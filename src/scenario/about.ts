@@ -1,5 +1,5 @@
 /** Derives a one-sentence description for the diagram header of a scenario that has no `about`. */
-import { isLinkNote } from '../base/link-note';
+import { isLinkNote } from '../base/wording/link-note';
 import type { Scenario, ScenarioNote } from './scenario';
 
 /** Returns the first sentence of the leading comment, or else of the first note. A variant's link is skipped. */

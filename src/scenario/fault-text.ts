@@ -1,6 +1,6 @@
 /** The one wording of a fault, for Why, what-ifs, the search and the puzzles. */
-import { ordinal } from '../base/count';
-import { formatMoment } from '../base/time';
+import { ordinal } from '../base/wording/count';
+import { formatMoment } from '../base/wording/time';
 import type { FaultSpec, MessageRule } from '../kernel/api/spec';
 import type { PowerCut } from '../kernel/disk/disk';
 import type { EventRule } from '../kernel/event-rule';

@@ -6,7 +6,7 @@
  *     PUT /doc 409, GET /doc, PUT /doc 200          a retry after reading the new version
  *     POST /tables 409, POST /rows, POST /tables    no retry
  */
-import { firstWhere } from '../base/binary-search';
+import { firstWhere } from '../base/structures/binary-search';
 import { resendCount } from '../spans/attempts';
 import { httpCode, textOf } from '../spans/attributes';
 import { spanError } from '../spans/span-error';

@@ -3,7 +3,7 @@
  * The attempts of a retry are one request. The corresponding calls inside them are again one request each, so a
  * duplicate is found at any number of hops below the retry.
  */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { SLICE } from '../base/job';
 import { textOf } from '../spans/attributes';
 import { pathOf } from '../spans/span-name';

@@ -1,5 +1,5 @@
 /** Compares the executions of one request: which operations were repeated, or whether only one execution wrote. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { textOf } from '../spans/attributes';
 import { bareQuery, queryOf } from '../spans/span-name';
 import type { RepeatedOperation, SingleWrite, Verdict } from '../trace/span-report/explanation';

@@ -1,5 +1,5 @@
 /** Finds the operations of one execution that may have written, and how certain each is. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { textOf } from '../spans/attributes';
 import { OUTCOME } from '../spans/call-outcomes';
 import { outcomeOf } from '../spans/outcome';

@@ -1,5 +1,5 @@
 /** Finds the spans in which failures begin, groups them, and identifies the group that made the request fail. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { SLICE } from '../base/job';
 import { httpCode } from '../spans/attributes';
 import { DISCONNECT_LEAD_NS } from '../spans/call-outcomes';

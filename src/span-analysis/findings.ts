@@ -1,5 +1,5 @@
 /** Builds the findings of a trace, in order of importance. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/span-report/explanation';
 import type { Finding, SpanError } from '../trace/span-report/explanation';
 import { isNeutral, rankOf } from '../trace/span-report/finding-kinds';

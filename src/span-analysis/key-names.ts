@@ -1,5 +1,5 @@
 /** Gives one name to sibling calls that differ only in a key: one segment of a URL path, or of the key of a cache. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { SLICE } from '../base/job';
 import { addressOf, attribute, textOf } from '../spans/attributes';
 import { httpName, pathOf } from '../spans/span-name';

@@ -1,5 +1,5 @@
 /** The short labels of operations: a verb and its table, a method and its route, or an RPC method. A label is no identity. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { textOf } from '../spans/attributes';
 import type { Attributes } from '../spans/span';
 import { outlineOf } from './sql-outline';

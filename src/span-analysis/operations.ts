@@ -1,5 +1,5 @@
 /** Decides which spans are the operations of a handler, and reads their statements. */
-import { memoize } from '../base/memoize';
+import { memoize } from '../base/structures/memoize';
 import { attribute, httpCode, textOf } from '../spans/attributes';
 import { OUTCOME } from '../spans/call-outcomes';
 import { DRIVER_SKIP } from '../spans/error-patterns';

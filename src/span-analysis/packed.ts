@@ -1,7 +1,7 @@
 /** An analysis as plain data, for the transfer between threads. Span details are parsed on demand. */
 import type { Explained, SpanDetail } from '../trace/span-report/explained';
 import type { Explanation } from '../trace/span-report/explanation';
-import { decodeUtf8, encodeUtf8 } from '../base/utf8';
+import { decodeUtf8, encodeUtf8 } from '../base/files/utf8';
 
 export interface PackedExplained {
   readonly explanation: Explanation;

@@ -1,5 +1,5 @@
 /** Finds the writes that may remain of requests whose caller saw a failure, and so assumes that nothing happened. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { SLICE } from '../base/job';
 import { textOf } from '../spans/attributes';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/span-report/explanation';

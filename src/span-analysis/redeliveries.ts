@@ -1,5 +1,5 @@
 /** Finds the consumer spans that process one message for one subscriber. A batch or a fan-out is no redelivery. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { SLICE } from '../base/job';
 import { textOf } from '../spans/attributes';
 import { isEnqueue, isSettlement } from '../spans/queues';

@@ -1,5 +1,5 @@
 /** Finds the calls that a span repeats with different keys, and the long waits for a connection pool. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { SLICE, inRanges } from '../base/job';
 import { textOf } from '../spans/attributes';
 import { SPAN_FLAG } from '../trace/span-report/explanation';

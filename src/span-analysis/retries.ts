@@ -1,6 +1,6 @@
 /** Finds the calls that are attempts of one request. The deliveries of one message are attempts too. */
-import { addTo } from '../base/collections';
-import { createHeap } from '../base/heap';
+import { addTo } from '../base/structures/collections';
+import { createHeap } from '../base/structures/heap';
 import { SLICE } from '../base/job';
 import { resendCount } from '../spans/attempts';
 import { addressOf, hostOf, httpCode, rpcStatus, textOf } from '../spans/attributes';

@@ -1,5 +1,5 @@
 /** Finds what the attempts of a retry wrote, unless a duplicate already warns of it. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { SLICE } from '../base/job';
 import { spanError } from '../spans/span-error';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/span-report/explanation';

@@ -2,7 +2,7 @@
  * Finds the writes of each server and consumer span that may remain: those that were committed, and those whose outcome
  * is unknown (transactions.ts).
  */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { SLICE } from '../base/job';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/span-report/explanation';
 import type { Doubt, Write } from '../trace/span-report/explanation';

@@ -1,5 +1,5 @@
 /** Numbers the retries of HTTP requests. */
-import { firstWhere } from '../base/binary-search';
+import { firstWhere } from '../base/structures/binary-search';
 import { attribute, textOf } from './attributes';
 import type { Span } from './span';
 

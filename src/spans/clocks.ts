@@ -9,7 +9,7 @@
  * unnecessarily.
  */
 
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 
 /** The clock of `to` is between `min` and `max` nanoseconds ahead of the clock of `from`. */
 export interface ClockBound {

@@ -1,5 +1,5 @@
 /** Pairs the spans at the two ends of a call or message: client with server, and producer with consumer. */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { attribute } from './attributes';
 import { enclosingTarget } from './enclosing-links';
 import type { Lanes } from './lanes';

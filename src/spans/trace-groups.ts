@@ -1,5 +1,5 @@
 /** Groups spans by trace, merges traces that link to each other, and names the groups. */
-import { countText } from '../base/count';
+import { countText } from '../base/wording/count';
 import { SLICE, inRanges } from '../base/job';
 import type { Span } from './span';
 

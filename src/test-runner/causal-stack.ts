@@ -4,7 +4,7 @@ import type { EventSource } from '../kernel/user-code';
 import { causingFault } from '../scenario/edit/fault-source';
 import { operationOf } from '../scenario/edit/fault-of-event';
 import type { Scenario, Span } from '../scenario/scenario';
-import { formatMoment } from '../base/time';
+import { formatMoment } from '../base/wording/time';
 import { eventCaption } from '../trace/labels/caption';
 import { detailAs } from '../trace/labels/transcript';
 import type { Trace } from '../trace/trace';

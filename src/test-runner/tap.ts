@@ -1,7 +1,7 @@
 /**
  * Writes the Test Anything Protocol, version 14 (testanything.org): a subtest per file, with a test per expectation.
  */
-import { oneLine } from '../base/text';
+import { oneLine } from '../base/wording/text';
 import { isFailed } from './tested-file';
 import type { TestedFile, ReportedCase } from './tested-file';
 

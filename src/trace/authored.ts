@@ -2,7 +2,7 @@
  * Associates an execution of a Mermaid or PlantUML diagram with its lines as the author wrote them. The events omit
  * their styles and blocks, because stored notes and links depend on the events.
  */
-import { firstWhere } from '../base/binary-search';
+import { firstWhere } from '../base/structures/binary-search';
 import type { Trace, TraceHeader } from './trace';
 
 /** A branch of a block, such as `alt the bank agrees`. */

@@ -11,7 +11,7 @@
  * the same pattern but is never cancelled. The timer must therefore have a name that is cancelled somewhere in the
  * trace, as a timeout is when its response arrives, or the receiver must have ignored the message.
  */
-import { grown } from '../base/collections';
+import { grown } from '../base/structures/collections';
 import { KIND } from '../kernel/event';
 import type { Columns } from '../kernel/log';
 

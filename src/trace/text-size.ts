@@ -4,7 +4,7 @@
  */
 import { KIND } from '../kernel/event';
 import type { EventDetails } from '../kernel/event';
-import { sizeOf } from '../base/persistent';
+import { sizeOf } from '../base/structures/persistent';
 import type { Trace } from './trace';
 
 /** Above this size, a hash is computed only on explicit request. */

@@ -1,5 +1,5 @@
 /** The example that “New Protocol…” starts from: synchronous replication to one follower. */
-import { reservedNameProblem } from '../base/file-names';
+import { reservedNameProblem } from '../base/files/file-names';
 
 const CODE = `import { Client, Node, type Rules } from './faultline';
 

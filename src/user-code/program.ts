@@ -1,6 +1,6 @@
 /** Reads and compiles the files of a protocol, following their imports. */
 import type { CodeLocation, CodeProblem, NodeApi, ProtocolSources } from '../kernel/api/user-code';
-import { resolvePath, unresolvedText } from '../base/relative-path';
+import { resolvePath, unresolvedText } from '../base/files/relative-path';
 import type { Compilation, CompiledModule } from './engine';
 import type { Position } from './wire';
 

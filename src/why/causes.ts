@@ -4,7 +4,7 @@
  * If no single removal helps, several faults may each suffice. All are then removed, and put back one by one while the
  * property still holds, which leaves a minimal set.
  */
-import { formatTime } from '../base/time';
+import { formatTime } from '../base/wording/time';
 import type { Trace } from '../trace/trace';
 import type { Cause, Causes, Suspect } from '../rpc/why';
 import { listText } from '../trace/labels/wording';

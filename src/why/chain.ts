@@ -5,7 +5,7 @@
  * timeouts and other faults, the last writes of its data, and the marks nearest to the event. A mark that only receives
  * a message adds nothing to the mark that sent it. The starts of two racing operations are added beyond that limit.
  */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import type { Cause, Chain, WhySentence } from '../rpc/why';
 import type { Missed } from '../trace/missed';
 import type { WhyChain } from '../trace/causality/why';

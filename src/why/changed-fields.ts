@@ -1,5 +1,5 @@
 /** Describes how a step changes the fields of a user's code, which has no captions that say what a message means. */
-import { isolateRtl } from '../base/bidi';
+import { isolateRtl } from '../base/wording/bidi';
 import { deepEqual } from '../base/plain';
 import type { Plain, PlainObject } from '../base/plain';
 import { withoutHiddenFields } from '../trace/labels/hidden-fields';

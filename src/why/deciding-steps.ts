@@ -3,10 +3,10 @@
  * value. They act through a node's state, so a chain of messages does not explain them. A bundled model has notes and
  * captions for this.
  */
-import { addTo } from '../base/collections';
+import { addTo } from '../base/structures/collections';
 import { deepEqual } from '../base/plain';
 import type { Plain, PlainObject } from '../base/plain';
-import { formatMoment } from '../base/time';
+import { formatMoment } from '../base/wording/time';
 import { payloadOf } from '../explore/faults/moments';
 import { numbersIn, readingUs, storedDeadlines } from '../explore/faults/stored-deadlines';
 import type { Cause } from '../rpc/why';

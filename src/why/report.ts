@@ -1,5 +1,5 @@
 /** The complete explanation of a scenario's run, for the command line and for exports. */
-import { detailSuffix } from '../base/rule-detail';
+import { detailSuffix } from '../base/wording/rule-detail';
 import type { DesignChange, Remedies, WhyAnswer, WhySentence } from '../rpc/why';
 import { recoveryText } from '../scenario/run/recovery';
 import type { Scenario } from '../scenario/scenario';

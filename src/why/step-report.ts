@@ -1,8 +1,8 @@
 /** One step as text, for `faultline explain --step` and for assistants: its note, its causes and the nodes' state. */
-import { withByline } from '../base/byline';
-import { isLinkNote } from '../base/link-note';
-import { locationRemark } from '../base/note-location';
-import { formatTime } from '../base/time';
+import { withByline } from '../base/wording/byline';
+import { isLinkNote } from '../base/wording/link-note';
+import { locationRemark } from '../base/wording/note-location';
+import { formatTime } from '../base/wording/time';
 import type { PinnedNote } from '../rpc/messages';
 import type { WhyAnswer } from '../rpc/why';
 import type { Scenario } from '../scenario/scenario';

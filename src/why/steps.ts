@@ -3,7 +3,7 @@ import { createFolds } from '../diagram/structure/folds';
 import type { Fold } from '../diagram/structure/folds';
 import { MAX_MOMENT_EVENTS, groupMoments, mainEventOf } from '../diagram/structure/moments';
 import { roundedTime } from '../diagram/content/row-times';
-import { firstWhere } from '../base/binary-search';
+import { firstWhere } from '../base/structures/binary-search';
 import { captionSourceOf, stepCaption } from '../trace/labels/caption';
 import { storyEvents } from '../trace/story/story';
 import { labelOf } from '../trace/trace';

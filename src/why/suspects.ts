@@ -1,5 +1,5 @@
 /** The parts of a scenario that can cause a violation: its faults, its clock errors, and slow or lossy links. */
-import { formatTime } from '../base/time';
+import { formatTime } from '../base/wording/time';
 import type { ClockSpec, Distribution, FaultSpec, MessageRule, NetworkSpec, WorldSpec } from '../kernel/api/spec';
 import type { Removal, Suspect } from '../rpc/why';
 import { faultOf } from '../scenario/edit/fault-of-event';

@@ -1,5 +1,5 @@
 /** Checks that a changed run faces the same faults as the original, and gets its work done. */
-import { grouped } from '../base/count';
+import { grouped } from '../base/wording/count';
 import type { FaultSpec } from '../kernel/api/spec';
 import { continuedMilestones, milestonesOf } from '../scenario/run/milestones';
 import type { Milestones, Operation } from '../scenario/run/milestones';

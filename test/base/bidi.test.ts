@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { mermaidName, mermaidText } from '../../src/formats/mermaid/escape';
 import { xmlText } from '../../src/formats/svg/xml';
-import { isolateRtl } from '../../src/base/bidi';
+import { isolateRtl } from '../../src/base/wording/bidi';
 import { eventSentence } from '../../src/diagram/labels/event-labels';
 
 const SHOP = 'متجر';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import MarkdownIt from 'markdown-it';
 import { describe, expect, it } from 'vitest';
-import { fencedBlocks, fencedLineFlags } from '../../src/base/code-fences';
+import { fencedBlocks, fencedLineFlags } from '../../src/base/markdown/code-fences';
 import { studyOutline } from '../../src/notes/matching/study-lines';
 import { runLinksIn } from '../../src/notes/user/links-in-text';
 

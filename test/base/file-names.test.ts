@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { portableName, reservedNameProblem } from '../../src/base/file-names';
+import { portableName, reservedNameProblem } from '../../src/base/files/file-names';
 import { isNamedFor, notesFileNames } from '../../src/notes/user/notes-name';
 import { mayName } from '../../src/notes/user/notes-owner';
 

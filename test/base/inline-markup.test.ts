@@ -1,6 +1,6 @@
 /** Tests the markup of a lesson's text. */
 import { expect, test } from 'vitest';
-import { inlineSpans, withoutMarkup } from '../../src/base/inline-markup';
+import { inlineSpans, withoutMarkup } from '../../src/base/markdown/inline-markup';
 
 test('emphasis and code become spans, and code keeps its asterisks', () => {
   expect(inlineSpans('*Write skew*: `SELECT *, count(*)`')).toEqual([

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { indexBy, maxBy, sumBy } from '../../src/base/list-index';
-import { appended, spliced, withoutFirst } from '../../src/base/persistent';
+import { indexBy, maxBy, sumBy } from '../../src/base/structures/list-index';
+import { appended, spliced, withoutFirst } from '../../src/base/structures/persistent';
 
 type Entry = { readonly key: number; readonly amount: number };
 const KEYS = 400;

@@ -1,6 +1,6 @@
 /** Tests the cache of a pure function. */
 import { expect, test } from 'vitest';
-import { memoize } from '../../src/base/memoize';
+import { memoize } from '../../src/base/structures/memoize';
 
 test('computes each key once, also if the result is undefined, until the cache is full', () => {
   const computed: string[] = [];

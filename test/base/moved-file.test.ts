@@ -1,7 +1,7 @@
 /** Which file a broken path means. */
 import { expect, test } from 'vitest';
-import { findMoved, notFoundText } from '../../src/base/moved-file';
-import type { BrokenLink } from '../../src/base/moved-file';
+import { findMoved, notFoundText } from '../../src/base/files/moved-file';
+import type { BrokenLink } from '../../src/base/files/moved-file';
 
 const NOTE = { target: 'ch8/x', notesFile: 'ch8/x.notes.md' };
 

@@ -9,9 +9,9 @@ import {
   withEntry,
   withoutEntry,
   withoutFirst,
-} from '../../src/base/persistent';
+} from '../../src/base/structures/persistent';
 import { canonicalText, deepEqual } from '../../src/base/plain';
-import { isShared } from '../../src/base/persistent-proxies';
+import { isShared } from '../../src/base/structures/persistent-proxies';
 import { scaled } from '../sampling';
 
 const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, i) => i);

@@ -1,7 +1,7 @@
 import { describe as group, expect, it } from 'vitest';
 import { callText, describe } from '../../src/trace/labels/transcript';
-import { oneLine, plainText, truncateText } from '../../src/base/text';
-import { nearest } from '../../src/base/suggest';
+import { oneLine, plainText, truncateText } from '../../src/base/wording/text';
+import { nearest } from '../../src/base/wording/suggest';
 import { EVERY_KIND, LOST_REPLY, traceOfSteps } from '../trace/traces';
 
 group('text', () => {

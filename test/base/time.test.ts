@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { grouped } from '../../src/base/count';
-import { formatMoment, formatTime } from '../../src/base/time';
+import { grouped } from '../../src/base/wording/count';
+import { formatMoment, formatTime } from '../../src/base/wording/time';
 
 test.each([
   [0, '0 s'],

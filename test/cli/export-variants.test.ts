@@ -3,7 +3,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, test } from 'vitest';
-import { linkNoteText } from '../../src/base/link-note';
+import { linkNoteText } from '../../src/base/wording/link-note';
 import type { Deck } from '../../src/player/deck';
 import { faultline, file, installProgram, pathOf } from './program';
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { clockErrorAt } from '../../src/diagram/content/clock-error';
 import { drawWindow } from '../../src/diagram/draw/window';
-import { formatDuration } from '../../src/base/duration';
+import { formatDuration } from '../../src/base/wording/duration';
 import { fitStory } from '../../src/diagram/fit';
 import type { Layer } from '../../src/diagram/frame/layer';
 import type { Axis } from '../../src/diagram/layout/axis';

@@ -5,7 +5,7 @@ import { formatById } from '../../src/formats/formats';
 import { repairFields } from '../../src/formats/jsonl/fields';
 import { createQuickReader } from '../../src/formats/jsonl/quick';
 import type { QuickEvent } from '../../src/formats/jsonl/quick';
-import { decodeUtf8, encodeUtf8 } from '../../src/base/utf8';
+import { decodeUtf8, encodeUtf8 } from '../../src/base/files/utf8';
 import type { EventKind } from '../../src/trace/trace';
 import { EVERY_KIND, LOST_REPLY, traceOfSteps } from '../trace/traces';
 import { scaled } from '../sampling';

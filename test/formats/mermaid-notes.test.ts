@@ -1,7 +1,7 @@
 /** A note of a sequence diagram is short, and true without the earlier values. The oracle is the state in the trace. */
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../src/base/job';
-import { entriesOf } from '../../src/base/persistent';
+import { entriesOf } from '../../src/base/structures/persistent';
 import { isRecord } from '../../src/base/plain';
 import { sceneOf } from '../../src/diagram/content/scene-of';
 import { sequenceOf } from '../../src/formats/mermaid/write';

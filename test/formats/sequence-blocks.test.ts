@@ -2,7 +2,7 @@
 /** Tests that no execution of a sequence diagram mixes alternatives, and that a diagram is found anywhere in Markdown. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodeUtf8 } from '../../src/base/utf8';
+import { encodeUtf8 } from '../../src/base/files/utf8';
 import type { TraceReader } from '../../src/formats/format';
 import { ruleFor } from '../../src/notes/user/event-rule';
 import { executionWith, find } from '../../src/trace/match';

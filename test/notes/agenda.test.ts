@@ -1,6 +1,6 @@
 /** The paths of chapters 5 and 6 teach each item of a study club's agenda for replication and partitioning. */
 import { expect, test } from 'vitest';
-import { withoutMarkup } from '../../src/base/inline-markup';
+import { withoutMarkup } from '../../src/base/markdown/inline-markup';
 import { LESSONS } from '../../src/notes/course/lessons';
 import { pathOf } from '../../src/notes/course/paths';
 import { bundledGallery } from '../bundled';

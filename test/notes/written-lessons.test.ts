@@ -1,7 +1,7 @@
 // @module-tag slow
 /** The standard for a lesson: few stops, and texts that fit the side area. */
 import { describe, expect, test } from 'vitest';
-import { withoutMarkup } from '../../src/base/inline-markup';
+import { withoutMarkup } from '../../src/base/markdown/inline-markup';
 import { shortNameOf } from '../../src/notes/course/contents';
 import { LESSONS, experimentsOf } from '../../src/notes/course/lessons';
 import { isOnPath } from '../../src/notes/course/paths';

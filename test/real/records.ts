@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
-import { memoize } from '../../src/base/memoize';
+import { memoize } from '../../src/base/structures/memoize';
 import { root } from '../bundled';
 import type { Outcome } from './experiment';
 import type { System } from './system';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isOwnNote, linkNoteText } from '../../src/base/link-note';
+import { isOwnNote, linkNoteText } from '../../src/base/wording/link-note';
 import { findNote, nameNote } from '../../src/rpc/named-note';
 
 const note = fc.record({

@@ -7,7 +7,7 @@ import { runToEnd } from '../../src/base/job';
 import { analyzeSpans } from '../../src/span-analysis/analyze';
 import { pathOfPage, resolveLink } from '../../src/notes/markdown/links';
 import { readPage } from '../../src/notes/markdown/pages';
-import { formatDuration } from '../../src/base/duration';
+import { formatDuration } from '../../src/base/wording/duration';
 import { FINDING_KINDS } from '../../src/trace/span-report/finding-kinds';
 import { reportMarkdown } from '../../src/trace/span-report/report';
 import { parseStack, stackParts, throwSite } from '../../src/trace/span-report/stack';

@@ -18,7 +18,7 @@ import { isFutureHidden } from '../../src/diagram/scene/viewpoint';
 import { rowCount } from '../../src/diagram/structure/rows';
 import type { SideLayout } from '../../src/diagram/pair-layout';
 import { isShortStory } from '../../src/diagram/placement/short-story';
-import { grouped } from '../../src/base/count';
+import { grouped } from '../../src/base/wording/count';
 import { showsResult } from '../store/steps/stops';
 import type { FrameQueue } from '../ui/frame-queue';
 import type { Causal } from '../store/causality/causal';

@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { formatMoment } from '../../src/base/time';
+import { formatMoment } from '../../src/base/wording/time';
 import { lookOfSentence } from '../../src/diagram/content/sentence';
 import type { OpenRun } from '../../src/player/run/open-run';
 import type { Highlight } from '../../src/trace/highlight';

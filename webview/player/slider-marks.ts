@@ -1,6 +1,6 @@
 /** The marks on the slider at the stops, and at the steps that have readers' notes. */
-import { addTo } from '../../src/base/collections';
-import { countText } from '../../src/base/count';
+import { addTo } from '../../src/base/structures/collections';
+import { countText } from '../../src/base/wording/count';
 import type { Player } from './player';
 
 /** Returns, for example, “3 notes: Anna, Boris”. `bylines` has one item for each note. */

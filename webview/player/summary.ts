@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
-import { addTo } from '../../src/base/collections';
+import { addTo } from '../../src/base/structures/collections';
 import type { ChapterSummary, LessonRule, ScenarioNotes } from '../../src/player/summary';
 import { withInlineMarkup } from '../ui/inline-markup';
 

@@ -1,6 +1,6 @@
 /** Starts the view: connects to the host, builds the page, and routes host messages, panel events and keys. */
 import type { HostMessage } from '../../src/rpc/messages';
-import type { StepPosition } from '../../src/base/step-counter';
+import type { StepPosition } from '../../src/base/wording/step-counter';
 import { afterFrame } from '../store/after-frame';
 import { backUpDraft } from '../store/notes/draft-backup';
 import { gestureEventAt } from '../store/host/menu-context';

@@ -6,7 +6,7 @@ import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { FieldCommand, WhatIfAction, WhatIfState } from '../../src/rpc/messages';
 import type { Ghost } from '../../src/trace/compare/ghost';
-import { truncatedLine } from '../../src/base/text';
+import { truncatedLine } from '../../src/base/wording/text';
 import { shownVerdict } from '../store/run/shown-verdict';
 import { messageAt } from '../store/steps/step-position';
 import type { Store } from '../store/store';

@@ -1,6 +1,6 @@
 /** The entries of the dropdown that selects a trace, an execution or a whole diagram of a file. */
-import { grouped } from '../../src/base/count';
-import { truncatedLine } from '../../src/base/text';
+import { grouped } from '../../src/base/wording/count';
+import { truncatedLine } from '../../src/base/wording/text';
 import type { DocumentInfo } from '../../src/rpc/messages';
 import type { ExecutionChoice } from '../../src/trace/authored-diagram';
 

@@ -1,6 +1,6 @@
 /** The title of the run. */
 import { html, render } from 'lit';
-import { truncatedLine } from '../../src/base/text';
+import { truncatedLine } from '../../src/base/wording/text';
 import { explanationTitle } from '../features/explain/title';
 import type { Run, Store } from '../store/store';
 import type { Part } from '../ui/part';

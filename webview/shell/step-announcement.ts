@@ -1,7 +1,7 @@
 /** The text that a screen reader gets for the current step. It says nothing that the screen hides. */
-import { bylineOf } from '../../src/base/byline';
-import { withoutMarkup } from '../../src/base/inline-markup';
-import { truncatedLine } from '../../src/base/text';
+import { bylineOf } from '../../src/base/wording/byline';
+import { withoutMarkup } from '../../src/base/markdown/inline-markup';
+import { truncatedLine } from '../../src/base/wording/text';
 import { foldLabel } from '../../src/diagram/content/fold-labels';
 import { shownSentence } from '../../src/diagram/content/sentence';
 import { describeSpan } from '../../src/diagram/timeline/annotations';

@@ -1,7 +1,7 @@
 /** The stepping toolbar: buttons, the slider with its fault markers, the step counter and the menus. */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
-import { stepCounter } from '../../src/base/step-counter';
+import { stepCounter } from '../../src/base/wording/step-counter';
 import { isFirstStep, stepPosition } from '../store/steps/step-position';
 import type { Move } from '../store/steps/step';
 import type { Store } from '../store/store';

@@ -1,7 +1,7 @@
 /** The menu that selects the view of a run: its span tree, its story, all its events, the sequence diagram or the event list. */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
-import { grouped } from '../../src/base/count';
+import { grouped } from '../../src/base/wording/count';
 import type { Store } from '../store/store';
 import { allowsTimeline, showsTree } from '../store/view/time-axis';
 import type { Tab } from '../store/view/view-state';

@@ -1,7 +1,7 @@
 /** The texts of an ending, in the editor and the player. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { withoutMarkup } from '../../src/base/inline-markup';
+import { withoutMarkup } from '../../src/base/markdown/inline-markup';
 import type { LessonEnding, TaskButton } from '../../src/rpc/lesson';
 import { resultHeading } from '../../src/trace/labels/result-caption';
 import { withInlineMarkup } from './inline-markup';

@@ -1,5 +1,5 @@
 /** Names the step of an event, for panels that have no access to the store. A page has one run at a time. */
-import { grouped } from '../../src/base/count';
+import { grouped } from '../../src/base/wording/count';
 
 let stepOf = (event: number): number => event + 1;
 

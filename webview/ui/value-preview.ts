@@ -6,7 +6,7 @@ import type { Plain } from '../../src/trace/trace';
 import { childCount, childrenOf, valuesEqual } from './value-diff';
 import type { ValueChild } from './value-diff';
 import { timeOf } from '../../src/trace/labels/field-labels';
-import { shortText, truncatedLine } from '../../src/base/text';
+import { shortText, truncatedLine } from '../../src/base/wording/text';
 
 type TokenKind = 'name' | 'string' | 'number' | 'boolean' | 'null' | 'sign';
 

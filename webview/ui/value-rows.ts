@@ -4,7 +4,7 @@
  */
 import type { Plain, PlainObject } from '../../src/trace/trace';
 import { timeOf } from '../../src/trace/labels/field-labels';
-import { shortText, truncatedLine } from '../../src/base/text';
+import { shortText, truncatedLine } from '../../src/base/wording/text';
 import { childCount, childrenOf, countRemoved, valuesEqual } from './value-diff';
 import type { ValueChild } from './value-diff';
 import { previewTokens, tokensText } from './value-preview';

@@ -25,7 +25,7 @@ import type { PlainObject } from '../../src/trace/trace';
 import { glyph } from './glyphs';
 import { panelStyles } from './panel-styles';
 import { valueTreeStyles } from './value-tree-styles';
-import { grouped } from '../../src/base/count';
+import { grouped } from '../../src/base/wording/count';
 import { DEFAULT_CHILD_LIMIT, BRIEF_CHILD_LIMIT, rowName, valueRows } from './value-rows';
 import type { ChangeMark, ValueRow } from './value-rows';
 

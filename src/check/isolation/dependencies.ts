@@ -4,7 +4,7 @@
  * 14(3), 2020. Anomalies that need no cycle search are reported directly.
  */
 import type { Plain } from '../../base/plain';
-import { plainText } from '../../base/text';
+import { plainText } from '../../base/wording/text';
 import { stateKey } from '../specification';
 import type { Transaction } from './transactions';
 

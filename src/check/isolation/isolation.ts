@@ -1,5 +1,5 @@
 /** Determines the strongest isolation level that a history satisfies, and the anomalies that violate the others. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { History } from '../history';
 import { findDependencyCycles } from './cycles';
 import type { CycleClass } from './cycles';

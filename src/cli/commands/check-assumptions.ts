@@ -1,7 +1,7 @@
 /** What a verdict of `faultline check` rests on, and the histories that allow no verdict. */
 import type { Plain } from '../../base/plain';
 import type { CheckResult } from '../../check/check';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { History, HistoryOperation } from '../../check/history';
 import { TRANSACTION } from '../../check/isolation/transactions';
 import { fromAndTo } from '../../check/specification';

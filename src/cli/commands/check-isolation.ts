@@ -3,7 +3,7 @@ import type { History } from '../../check/history';
 import { LEVEL_IDS, checkIsolation } from '../../check/isolation/isolation';
 import type { Anomaly, IsolationLevel } from '../../check/isolation/isolation';
 import type { TransactionModel } from '../../check/isolation/dependencies';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { assumptionLines, assumptionsOf } from './check-assumptions';
 import { EXIT, formatLines, inputError } from '../io';
 import type { ExitStatus, Io } from '../io';

@@ -13,10 +13,10 @@ import { SPECIFICATIONS, SPECIFICATION_IDS, matchingSpecifications, objectFor } 
 import type { SpecificationId } from '../../check/specification';
 import { parseJson } from '../../formats/io/json-values';
 import type { Plain } from '../../base/plain';
-import { countText } from '../../base/count';
-import { formatTime } from '../../base/time';
-import { nearest } from '../../base/suggest';
-import { oneLine } from '../../base/text';
+import { countText } from '../../base/wording/count';
+import { formatTime } from '../../base/wording/time';
+import { nearest } from '../../base/wording/suggest';
+import { oneLine } from '../../base/wording/text';
 import type { Trace } from '../../trace/trace';
 import { JSON_OPTION } from '../command';
 import type { Args } from '../args';

@@ -1,7 +1,7 @@
 /** `faultline explain` for a scenario: prints why it violates an invariant, what prevents that, and its steps. */
 import { basename } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 import type { SteppedRun } from '../../why/step-report';
 import { stepLine, stepReport, stepReportLines } from '../../why/step-report';
 import { runToEnd } from '../../base/job';

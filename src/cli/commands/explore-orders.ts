@@ -5,7 +5,7 @@ import { startInterleavingSearch } from '../../explore/untimed/interleavings';
 import type { Input, InterleavingJob } from '../../explore/untimed/interleavings';
 import { interleavingResultText } from '../../explore/report/summary';
 import type { Scenario } from '../../scenario/scenario';
-import { plainText } from '../../base/text';
+import { plainText } from '../../base/wording/text';
 import { statusAfterWrite } from './explore-output';
 import type { WriteResult } from './explore-output';
 import type { Args } from '../args';

@@ -1,7 +1,7 @@
 /** Writes the scenario file of a failure that `faultline explore` or `faultline judge` has found. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { portableName } from '../../base/file-names';
+import { portableName } from '../../base/files/file-names';
 import { withCodePaths } from '../../explore/counterexample/code-paths';
 import { counterexampleText } from '../../explore/counterexample/counterexample';
 import type { Goal } from '../../explore/goal';

@@ -14,7 +14,7 @@ import { searchVerdict, verdictLines } from '../../explore/report/verdict';
 import { EXPLORED_FAULT_KINDS } from '../../scenario/explore-options';
 import type { ExploredFaultKind } from '../../scenario/explore-options';
 import { MAX_EXPLORED_FAULTS as MAX_FAULTS } from '../../scenario/schema/explore';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import type { Args } from '../args';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';

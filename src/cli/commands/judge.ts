@@ -1,7 +1,7 @@
 /** `faultline judge`: prints the verdict on an answer to a puzzle, as the editor does. */
 import { existsSync, statSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
-import { resolvePath } from '../../base/relative-path';
+import { resolvePath } from '../../base/files/relative-path';
 import { PUZZLES, puzzleOfModel } from '../../puzzles/catalogue';
 import { startJudging } from '../../puzzles/judge';
 import type { Submission } from '../../puzzles/stages';

@@ -1,5 +1,5 @@
 /** `faultline new` with a bundled scenario or protocol: writes the same file as “New Scenario…”. */
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import { MODELS } from '../../models/registry';
 import { findTemplateSource } from '../../notes/course/template-source';
 import { openDraft } from '../../scenario/edit/draft';

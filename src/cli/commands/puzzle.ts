@@ -1,6 +1,6 @@
 /** `faultline puzzle`: lists the puzzles, copies one into a folder, and prints its hints and its solution. */
 import { writeProject } from '../project-folder';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import { PUZZLES, puzzleFolder } from '../../puzzles/catalogue';
 import type { Puzzle } from '../../puzzles/catalogue';
 import { bundledPath } from '../bundled';

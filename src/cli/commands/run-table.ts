@@ -3,7 +3,7 @@ import { overTableText, isOverTable, judgeTable } from '../../scenario/vary/over
 import type { VaryCell, VaryTable } from '../../scenario/vary/table';
 import { runVaryTable } from '../../scenario/vary/vary';
 import type { Scenario } from '../../scenario/scenario';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { formatLines } from '../io';
 import { table } from '../table';
 

@@ -1,19 +1,19 @@
 /** `faultline run`: runs each scenario once, or one scenario many times. */
-import { detailSuffix } from '../../base/rule-detail';
+import { detailSuffix } from '../../base/wording/rule-detail';
 import { labelOf, titleOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { formatById } from '../../formats/formats';
 import { quickHash } from '../../trace/hash';
 import { eventLine, headerLine } from '../../trace/lines';
 import { MAX_WRITTEN_ENTRIES, hasMoreEntries } from '../../trace/text-size';
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import { hashOf, runScenario } from '../../scenario/run/run';
 import type { Outcome } from '../../scenario/run/run';
 import { unmatchedProblems } from '../../scenario/run/unmatched';
 import { firstErrorIn } from '../../scenario/vary/table';
 import { eventCaption } from '../../trace/labels/caption';
 import { violationEvents } from '../../why/property';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Args } from '../args';
 import { writeOptionsOf } from '../write-options';
 import { codeProblemText } from '../code-problems';

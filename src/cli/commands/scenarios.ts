@@ -1,6 +1,6 @@
 /** `faultline scenarios`: lists or searches the bundled scenarios, or prints one. */
 import { ALL_OPTION, lineParts, pagedText } from '../paged';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import { bookLabelOf, lookUpInBook } from '../../notes/book/look-up';
 import type { BookMatch } from '../../notes/book/look-up';
 import { CHAPTERS } from '../../notes/course/chapters';

@@ -15,7 +15,7 @@ import { tapOf } from '../../test-runner/tap';
 import { testSeeds } from '../../test-runner/test-scenario';
 import { failureLines, isFailed, testedFile } from '../../test-runner/tested-file';
 import type { TestedFile } from '../../test-runner/tested-file';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Args } from '../args';
 import { codeProblemText } from '../code-problems';
 import type { Command } from '../command';

@@ -1,5 +1,5 @@
 /** The text of an arrow: the model's phrase, or else the message type with a value. */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import { KIND } from '../../trace/trace';
 import type { Plain, PlainObject, TagShow } from '../../trace/trace';
 import { detailIn, labelAt } from './text-frame';
@@ -7,7 +7,7 @@ import type { TextFrame } from './text-frame';
 import { bodyValue } from '../../trace/labels/body-value';
 import { operationOn } from './calls';
 import { markText } from '../../trace/labels/mark-text';
-import { shortText } from '../../base/text';
+import { shortText } from '../../base/wording/text';
 import { vectorOn } from './vector-clocks';
 import { isRecord } from '../../base/plain';
 import { ownCallText } from './own-calls';

@@ -2,7 +2,7 @@
 import type { ChangeSource } from '../../trace/state/track-changes';
 import { KIND } from '../../trace/trace';
 import type { EventDetails, TraceClock, TraceHeader } from '../../trace/trace';
-import { formatDuration } from '../../base/duration';
+import { formatDuration } from '../../base/wording/duration';
 import type { Scene } from '../scene/scene';
 
 type ClockScene = Pick<Scene, 'info' | 'tracks'>;

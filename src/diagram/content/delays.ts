@@ -1,5 +1,5 @@
 /** Finds the messages whose label says that they are delayed, because their arrow does not show the time in transit. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { hasTime, isTimed } from '../scene/scene';
 import type { Scene } from '../scene/scene';
 import { KIND } from '../../trace/trace';

@@ -1,7 +1,7 @@
 /** Labels of folds. */
 import type { Fold } from '../structure/folds';
-import { grouped } from '../../base/count';
-import { formatTime } from '../../base/time';
+import { grouped } from '../../base/wording/count';
+import { formatTime } from '../../base/wording/time';
 import { isTimed } from '../scene/scene';
 import type { Scene } from '../scene/scene';
 

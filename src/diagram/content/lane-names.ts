@@ -1,5 +1,5 @@
 /** The names of lanes, abbreviated or wrapped for the space that they have. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { nodesAt } from '../structure/lane-list';
 import type { LaneList } from '../structure/lane-list';
 import { distinctNames } from './short-names';

@@ -1,5 +1,5 @@
 /** Chooses the label of an event. The space-time diagram and the sequence diagram both use it. */
-import { formatDuration } from '../../base/duration';
+import { formatDuration } from '../../base/wording/duration';
 import { markText } from '../../trace/labels/mark-text';
 import { changeAt } from '../../trace/state/track-changes';
 import { KIND, kindOf } from '../../trace/trace';

@@ -7,7 +7,7 @@ import type { EventDetails } from '../../trace/trace';
 import { isNodeView } from '../scene/viewpoint';
 import { originGlyphOf } from './origin-glyphs';
 import { statusAt } from '../scene/node-status';
-import { formatDuration } from '../../base/duration';
+import { formatDuration } from '../../base/wording/duration';
 import { markText } from '../../trace/labels/mark-text';
 import type { RowAxis } from '../structure/row-axis';
 import { hasTime, isTimed } from '../scene/scene';

@@ -2,7 +2,7 @@
  * The cards of clock readings. In a short story, an uncertainty interval is a bar, below the bar of the reading that it
  * must follow, so that commit wait shows as two bars that no longer overlap.
  */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import { isProcessEvent } from '../../trace/causality';
 import { boundsOf, violatesBounds } from '../../trace/clocks/bounds';
 import type { ReadingBounds } from '../../trace/clocks/bounds';
@@ -19,7 +19,7 @@ import { timerStartOf } from './timers';
 import type { IntervalBar, Item } from './items';
 import { roundBetween } from './row-times';
 import type { ClockMode, Readings } from '../../trace/clocks/labels';
-import { shortText } from '../../base/text';
+import { shortText } from '../../base/wording/text';
 
 /** The content of a card. */
 export interface CardContent {

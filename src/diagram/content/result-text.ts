@@ -1,5 +1,5 @@
 /** The words at the ring of a story, in the space-time diagram and in the sequence diagram. */
-import { truncatedLine } from '../../base/text';
+import { truncatedLine } from '../../base/wording/text';
 import { mainClause } from '../../trace/labels/caption';
 import { MAX_RESULT_CHARS, resultOf } from '../../trace/sentence';
 import type { Sentence } from '../../trace/sentence';

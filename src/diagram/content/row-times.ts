@@ -1,5 +1,5 @@
 /** Rounds the times of a story to the digits that are needed to tell neighbouring rows apart. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { Columns } from '../../trace/trace';
 import type { Moments } from '../structure/moments';
 import { SAME_INSTANT_US } from '../structure/long-waits';

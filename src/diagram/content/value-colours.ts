@@ -1,5 +1,5 @@
 /** Colours each value by its first writer. The lanes, the figures and the sequence diagram read the same table. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { isOldVersion } from '../../trace/figures/data';
 import type { Box } from '../../trace/figures/data';
 import { figuresIn } from '../../trace/figures/declared';

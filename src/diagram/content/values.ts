@@ -1,6 +1,6 @@
 /** Collects the changes of the figures that a diagram shows in its lanes, and colours each value by its first writer. */
-import { firstWhere } from '../../base/binary-search';
-import { addTo } from '../../base/collections';
+import { firstWhere } from '../../base/structures/binary-search';
+import { addTo } from '../../base/structures/collections';
 import { isOldVersion } from '../../trace/figures/data';
 import type { Box } from '../../trace/figures/data';
 import { figuresIn } from '../../trace/figures/declared';

@@ -1,5 +1,5 @@
 /** Selects the waits that a short story states: its longest ones, except those that a block accounts for. */
-import { formatDuration } from '../../base/duration';
+import { formatDuration } from '../../base/wording/duration';
 import { isTimed } from '../scene/scene';
 import type { Scene } from '../scene/scene';
 import type { RowAxis } from '../structure/row-axis';

@@ -12,7 +12,7 @@ import { laneIndexOf } from '../structure/lane-list';
 import { isPartitionOrHeal } from '../../trace/kinds';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
 import { eventSentence } from '../labels/event-labels';
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import type { Scene, SceneGhost } from '../scene/scene';
 import { onScreen } from '../frame/frame';
 import type { Frame } from '../frame/frame';

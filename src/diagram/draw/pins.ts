@@ -4,7 +4,7 @@ import { heightOf, yOf } from '../layout/axis';
 import { IMPORTANCE_OF } from '../structure/importance';
 import { laneHalfPx, laneX } from '../layout/lanes';
 import { splitJsonPointer } from '../../trace/state/field-changes';
-import { truncatedLine } from '../../base/text';
+import { truncatedLine } from '../../base/wording/text';
 import { isLaneIn, maxLabelPx } from '../frame/frame';
 import type { Pin } from '../scene/scene';
 import type { Frame } from '../frame/frame';

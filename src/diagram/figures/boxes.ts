@@ -1,5 +1,5 @@
 /** The large form of `boxes`: a row for each node. Logs are aligned by position; queues and files wrap. */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import type { BoxesData, BoxesRowData } from '../../trace/figures/data';
 import { boxWidthPx, drawBox, drawHeading, drawNamedText, headingsPx, roundedRect, rowPen, smallPx } from './pen';
 import type { Pen } from './pen';

@@ -4,10 +4,10 @@
  */
 import { breaksBetween, timeAt, yOf, yOfTime } from '../layout/axis';
 import type { Axis, Break } from '../layout/axis';
-import { clockTime } from '../../base/clock-time';
-import { eventNumber } from '../../base/count';
-import { formatTime } from '../../base/time';
-import { formatDuration } from '../../base/duration';
+import { clockTime } from '../../base/wording/clock-time';
+import { eventNumber } from '../../base/wording/count';
+import { formatTime } from '../../base/wording/time';
+import { formatDuration } from '../../base/wording/duration';
 import { eventOfRow, rowsBefore } from '../structure/rows';
 import { roundedTime } from '../content/row-times';
 import type { Ruler } from './ruler';

@@ -3,8 +3,8 @@ import { compareHybrid } from '../../trace/clocks/hybrid';
 import type { HybridReading } from '../../trace/clocks/hybrid';
 import type { VectorReading } from '../../trace/clocks/vector';
 import { isBefore } from '../../trace/clocks/vector';
-import { truncatedLine } from '../../base/text';
-import { grouped } from '../../base/count';
+import { truncatedLine } from '../../base/wording/text';
+import { grouped } from '../../base/wording/count';
 
 const MAX_ENTRIES = 12;
 

@@ -5,8 +5,8 @@ import type { EventDetail, EventKind } from '../../trace/trace';
 import { mainClause } from '../../trace/labels/caption';
 import type { CaptionSource } from '../../trace/labels/caption';
 import type { EventSummary } from '../../trace/labels/transcript';
-import { isolateRtl } from '../../base/bidi';
-import { oneLine } from '../../base/text';
+import { isolateRtl } from '../../base/wording/bidi';
+import { oneLine } from '../../base/wording/text';
 
 /** The data that the view has about an event without loading its details. */
 export interface EventRef extends EventSummary {

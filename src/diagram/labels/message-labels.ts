@@ -14,10 +14,10 @@ import {
   rightwardMessageCandidates,
 } from '../layout/rightward';
 import { displayedBody } from '../../trace/labels/displayed-body';
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { KIND } from '../../trace/trace';
 import type { EventDetails, Plain } from '../../trace/trace';
-import { shortText, truncatedLine } from '../../base/text';
+import { shortText, truncatedLine } from '../../base/wording/text';
 import { markAt } from '../content/calls';
 import { ringedEvent } from '../content/ring-event';
 import { arrowText, tagsOf } from '../content/arrow-text';

@@ -6,7 +6,7 @@
  * hidden events and run in logarithmic time, so a million events cost little more than a hundred. A hidden event is not
  * drawn and has no row: its position is the boundary between the adjacent rows, or its time.
  */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { Columns } from '../../trace/trace';
 import type { Gaps } from '../structure/gaps';
 import { eventOfRow, rowCount, rowsBefore } from '../structure/rows';

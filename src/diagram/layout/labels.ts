@@ -2,7 +2,7 @@
  * Label placement: candidate positions near each label's subject, and overlap resolution by priority. Text widths are
  * estimated, so that the host, the command line and the view agree without a font.
  */
-import { displayWidth } from '../../base/text';
+import { displayWidth } from '../../base/wording/text';
 import type { MessageLine } from './messages';
 import { createOccupied } from './occupied';
 import type { Extent } from './occupied';

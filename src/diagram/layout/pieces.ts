@@ -4,7 +4,7 @@
  * A window has at most one segment every few pixels, and each is found by a search in the lane's list, so the cost
  * depends on the window and not on the trace.
  */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { heightOf, yOf } from './axis';
 import type { Axis } from './axis';
 import type { Changes } from '../../trace/state/track-changes';

@@ -1,5 +1,5 @@
 /** Converts paths to relative coordinates, so that a path can be moved by changing only its start point. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 
 /** There are few distinct glyphs, and they are drawn repeatedly. */
 export const MAX_CACHED_PATHS = 2000;

@@ -5,7 +5,7 @@
  * in both layouts.
  */
 import { MAX_CACHED_PATHS } from './relative-path';
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { leftOf } from './labels';
 import type { LabelBox, LabelRequest, PlacementRequest } from './labels';
 import type { MessageLine } from './messages';

@@ -1,6 +1,6 @@
 /** Matches the steps of two stories, so that they share their rows and one slider can step both. */
 import type { Pair } from '../../base/pair';
-import { alignSequences } from '../../base/sequences';
+import { alignSequences } from '../../base/structures/sequences';
 
 export interface StoryStep {
   /** All that the step says. Two steps match if they say the same, at any time. */

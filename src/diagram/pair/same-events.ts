@@ -2,7 +2,7 @@
  * Finds the events of the second story that the first story draws too: in the same shared row, on the same lanes and
  * with the same texts. Fields that neither story draws, such as a transaction id, are no difference.
  */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { mapPair } from '../../base/pair';
 import type { Pair } from '../../base/pair';
 import { isMessageEvent } from '../../trace/kinds';

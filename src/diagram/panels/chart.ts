@@ -1,6 +1,6 @@
 /** A chart over time: one or two plots of lines, and rows of marked events below them. */
-import { grouped } from '../../base/count';
-import { formatTime } from '../../base/time';
+import { grouped } from '../../base/wording/count';
+import { formatTime } from '../../base/wording/time';
 import type { ChartData, ChartLine, ChartPlot, ChartPoint } from '../../trace/panels';
 import { withDistinctTexts } from '../figures/distinct-texts';
 import { fitSmall, roundedRect, smallPx, textRect } from '../figures/pen';

@@ -1,5 +1,5 @@
 /** Key frames: a figure at several steps, each in a card with its time and its caption. */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import type { Box, BoxesData, FigureData } from '../../trace/figures/data';
 import { describeFigure } from '../../trace/figures/describe';
 import type { FramesData, KeyFrame } from '../../trace/panels';

@@ -2,7 +2,7 @@
  * Key frames as the main picture. A frame follows the steps until its event, and then keeps that state and gets its
  * caption. The layout is the same at every step.
  */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import type { FigureData } from '../../trace/figures/data';
 import { describeFigure } from '../../trace/figures/describe';
 import type { FramesData, KeyFrame } from '../../trace/panels';

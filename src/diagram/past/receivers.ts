@@ -1,5 +1,5 @@
 /** Names the receiver beside an envelope, if its message passes another lane and the name has a free position. */
-import { truncatedLine } from '../../base/text';
+import { truncatedLine } from '../../base/wording/text';
 import { detailIn } from '../content/text-frame';
 import { messageClass } from '../content/colours';
 import type { Frame, Label } from '../frame/frame';

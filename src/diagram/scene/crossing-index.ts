@@ -6,7 +6,7 @@
  * therefore stores the furthest end of each block of 32 events, of each 32 blocks, and so on. It uses only the columns
  * and grows with them.
  */
-import { grown } from '../../base/collections';
+import { grown } from '../../base/structures/collections';
 import { EVENT_KINDS, KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 

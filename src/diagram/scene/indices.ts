@@ -2,8 +2,8 @@
  * Indexes that the diagram queries repeatedly, built in one pass: events per lane, faults, violations, node start
  * events, and the slots of timers and operations next to their lane.
  */
-import { createIntList } from '../../base/int-list';
-import type { IntList } from '../../base/int-list';
+import { createIntList } from '../../base/structures/int-list';
+import type { IntList } from '../../base/structures/int-list';
 import { KIND, isLostWrite } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 

@@ -1,5 +1,5 @@
 /** Lays out the strips, blocks and cards of a short story, and widens its lanes for them. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { MAX_STRIPS, figuresIn } from '../../trace/figures/declared';
 import { listOf } from '../../trace/figures/values';
 import { KIND } from '../../trace/trace';

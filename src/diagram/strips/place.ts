@@ -4,7 +4,7 @@
  *
  * In a short story, rows grow until these texts fit. In a window, a text that does not fit is omitted.
  */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import type { Frame, Spot, Stroke } from '../frame/frame';
 import { RING_PX } from '../frame/glyphs';
 import type { Axis } from '../layout/axis';

@@ -2,7 +2,7 @@
  * Turns the changes of a lane's figures into strips. A value is a text on a tint in the colour of its writer, a few keys
  * stand side by side, and the entries of a list are boxes.
  */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { isOldVersion } from '../../trace/figures/data';
 import { showsOnlyKeys, stripKeysOf } from '../../trace/figures/declared';
 import type { Figure } from '../../trace/trace';

@@ -3,7 +3,7 @@
  * a text that does not fit is omitted, and its event keeps its label. Widths and positions do not depend on the scroll
  * position.
  */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { KIND } from '../../trace/trace';
 import type { Frame } from '../frame/frame';
 import { nodesIn } from '../content/text-frame';

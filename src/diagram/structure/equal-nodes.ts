@@ -5,7 +5,7 @@
  * peers, or neither did, and their states are equal throughout. The story may omit such an event of one of them, such as
  * a response that arrives after the quorum. The lane then draws the node whose events include those of the other.
  */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { explainedOf } from '../../trace/span-report/explained';
 import { figuresIn } from '../../trace/figures/declared';
 import { listOf } from '../../trace/figures/values';

@@ -1,4 +1,4 @@
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { Fold } from './folds';
 
 /** Returns a lookup from an event to the fold that contains it. */

@@ -7,7 +7,7 @@
  * violation or a note. Both ends of each of its messages lie inside it, and each event signature occurs at least three
  * times. Changes of the same fields on one node share a signature.
  */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import { bandLookOf } from '../../trace/labels/role-styles';

@@ -2,7 +2,7 @@
  * Idle periods that compressed time removes: intervals between two visible events that are longer than `idleUs`. They
  * are stored with prefix sums, so that a position on the axis is found by binary search.
  */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { Columns } from '../../trace/trace';
 import { eventOfRow, rowCount } from './rows';
 import type { Rows } from './rows';

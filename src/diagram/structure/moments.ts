@@ -7,7 +7,7 @@
  * A check at the end of the run joins the last row. Moments depend only on the columns, so rows do not move when details
  * are loaded.
  */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { isSendOrDelivery } from '../../trace/kinds';
 import { EVENT_KINDS, KIND, triggerOf } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';

@@ -1,5 +1,5 @@
 /** A subset of a trace: selected events in order, with the user's lane order and without hidden lanes. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { Rows } from './rows';
 import { defaultLanes, laneOrder } from './lane-order';
 import type { LaneOrder } from './lane-list';

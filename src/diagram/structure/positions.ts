@@ -1,7 +1,7 @@
 /** Converts events and times to positions in a story. */
 import type { RowAxis } from './row-axis';
 import { KIND } from '../../trace/trace';
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { momentsOf } from './row-axis';
 
 /**

@@ -5,7 +5,7 @@
  * eight bytes per event and grow with the trace. If nothing is hidden, `Rows` is `undefined` and an event's index is
  * its row.
  */
-import { grown } from '../../base/collections';
+import { grown } from '../../base/structures/collections';
 
 export interface Rows {
   /** Number of events processed so far. */

@@ -1,13 +1,13 @@
 /** What the findings add to a timeline: brackets for repeated calls, attempt numbers, errors and late responses. */
-import { grouped } from '../../base/count';
-import { formatDuration } from '../../base/duration';
+import { grouped } from '../../base/wording/count';
+import { formatDuration } from '../../base/wording/duration';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
 import type { Explanation, Finding, LateFinding, RepeatedFinding, Write } from '../../trace/span-report/explanation';
 import { TRACE_STATUSES } from '../../trace/span-report/finding-kinds';
 import { attemptChains, errorsIn, runsInOrder } from '../../trace/span-report/finding-spans';
 import { spanLabel } from '../../trace/span-report/operation';
 import { durationText, shortErrorLine, verdictWords } from '../../trace/span-report/text';
-import { oneLine } from '../../base/text';
+import { oneLine } from '../../base/wording/text';
 import { SENDS, SLICE, barOfSpan, hasOwnBar } from './bars';
 import type { Bars } from './bars';
 

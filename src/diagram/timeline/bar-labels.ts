@@ -1,5 +1,5 @@
 /** Labels the bars: with name and duration inside if they fit, and otherwise next to the bar. */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
 import { durationText } from '../../trace/span-report/text';
 import type { Extent } from '../layout/occupied';
@@ -10,7 +10,7 @@ import type { DrawnBar, TimelineFrame, LabelRequest } from './frame';
 import { BASELINE_PX, EDGE_PX, LINE_PX, PRIORITY, drawLabel, placesAround } from './labels';
 import { BRACKET_PX } from './lane-layout';
 import { round } from '../layout/round';
-import { hasValueIn } from '../../base/binary-search';
+import { hasValueIn } from '../../base/structures/binary-search';
 
 const PAD_PX = 5;
 /** A name is not truncated to less than this. */

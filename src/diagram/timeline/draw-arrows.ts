@@ -1,5 +1,5 @@
 /** Draws the messages in a window. If there are too many, it draws only those of the widest bars. */
-import { formatDuration } from '../../base/duration';
+import { formatDuration } from '../../base/wording/duration';
 import { KIND } from '../../trace/trace';
 import { round } from '../layout/round';
 import { failureClass, spanName, withoutErrorType } from './annotations';

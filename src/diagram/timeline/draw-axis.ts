@@ -1,6 +1,6 @@
 /** Draws the time axis with its grid, the breaks of removed idle time, and the lines of the lanes. */
-import { formatTime } from '../../base/time';
-import { formatDuration } from '../../base/duration';
+import { formatTime } from '../../base/wording/time';
+import { formatDuration } from '../../base/wording/duration';
 import { niceStep } from '../frame/gutter';
 import { round } from '../layout/round';
 import { drawRect, keyFor, xAt } from './frame';

@@ -13,7 +13,7 @@ import { clampedXAt, drawRect, keyFor, rowAt, xAt } from './frame';
 import type { DrawnBar, Target, TimelineFrame } from './frame';
 import { AXIS_PX } from './lane-layout';
 import type { LaneBox } from './lane-layout';
-import { firstWhere, hasValueIn } from '../../base/binary-search';
+import { firstWhere, hasValueIn } from '../../base/structures/binary-search';
 import { MIN_BAR_PX } from './time-scale';
 import type { BarSet } from './timeline';
 

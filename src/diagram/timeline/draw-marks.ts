@@ -1,5 +1,5 @@
 /** Draws the marks of a timeline: failed calls, logs, pauses, notes, selected inner spans and the current event. */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import { durationText } from '../../trace/span-report/text';
 import { BADGE } from '../frame/glyphs';
 import { round } from '../layout/round';
@@ -11,7 +11,7 @@ import { around, clampedXAt, drawRect, keyFor, rowAt, xAt } from './frame';
 import type { Point, TimelineFrame } from './frame';
 import { LINE_PX, PRIORITY, placesAround } from './labels';
 import { AXIS_PX } from './lane-layout';
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 
 export const CROSS = 'M-4 -4L4 4M4 -4L-4 4';
 export const LOG_SIGN = 'M0 -4L4 0L0 4L-4 0z';

@@ -1,6 +1,6 @@
 /** The vertical layout of a timeline: the height of each lane and of its rows, fitted to the window if possible. */
 import type { LaneOrder } from '../structure/lane-list';
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { Timeline } from './timeline';
 
 /** Height of the time axis above the lanes. */

@@ -2,7 +2,7 @@
  * The timeline of a span trace: its bars in rows, its arrows and its annotations. It is independent of the window and
  * the zoom, and it is built once, in slices.
  */
-import { countText, grouped } from '../../base/count';
+import { countText, grouped } from '../../base/wording/count';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
 import type { Explanation } from '../../trace/span-report/explanation';
 import { focusLanesOf, isEventInFocus } from '../../trace/span-report/focus';

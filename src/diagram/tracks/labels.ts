@@ -1,6 +1,6 @@
 /** Describes the tracks in text, for a hover on a lane and for an event in the list. */
 import { listText } from '../../trace/labels/wording';
-import { truncatedLine } from '../../base/text';
+import { truncatedLine } from '../../base/wording/text';
 import type { Frame } from '../frame/frame';
 import { eventsBetween, timeAt } from '../layout/axis';
 import { laneAt, laneHalfPx, laneX } from '../layout/lanes';

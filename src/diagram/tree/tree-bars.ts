@@ -1,6 +1,6 @@
 /** The time column of the span tree: its scale, its ticks, and the shapes of a row. The view and the exports share it. */
-import { firstWhere } from '../../base/binary-search';
-import { formatTime } from '../../base/time';
+import { firstWhere } from '../../base/structures/binary-search';
+import { formatTime } from '../../base/wording/time';
 import { spanColour } from '../../trace/span-report/service-colours';
 import { positionOf } from '../../trace/span-report/tree-folds';
 import { childRows, hasFailed, hasTimes, hasUnrecoveredFailure, timedSpan } from '../../trace/span-report/tree-rows';

@@ -9,7 +9,7 @@ import type { Expectation, Scenario, Span } from '../../scenario/scenario';
 import { standaloneText, withoutSections } from '../../scenario/parse/standalone';
 import { entryAt, readYaml } from '../../scenario/parse/yaml-tree';
 import { durationLiteral } from '../../scenario/schema/units';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { asSentence } from '../../trace/labels/wording';
 import { KIND, nodeOf } from '../../trace/trace';
 import type { EventDetails, Trace } from '../../trace/trace';

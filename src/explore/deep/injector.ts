@@ -1,5 +1,5 @@
 /** Adds faults to a run at its current step, and ends the active ones. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { KIND } from '../../kernel/event';
 import { arrivalOf, worldView } from '../../kernel/world';
 import { headerOf } from '../../scenario/run/run';

@@ -8,7 +8,7 @@ import { createRowSet } from '../../check/row-set';
 import type { RowSet } from '../../check/row-set';
 import type { Bounds } from '../faults/candidate';
 import { FEATURE_WORDS, FINGERPRINT_WORDS } from '../runs/coverage';
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { partOf } from './group-search';
 import type { SeedRepeat } from './seed-repeats';
 import type { GroupTask, TaskCoverage } from './group-search';

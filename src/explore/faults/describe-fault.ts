@@ -2,8 +2,8 @@
 import type { FaultSpec } from '../../kernel/api/spec';
 import { ruleText } from '../../kernel/event-rule';
 import { durationLiteral } from '../../scenario/schema/units';
-import { countText, ordinal } from '../../base/count';
-import { formatMoment } from '../../base/time';
+import { countText, ordinal } from '../../base/wording/count';
+import { formatMoment } from '../../base/wording/time';
 import { faultText, restartText } from '../../scenario/fault-text';
 import { nodeText } from '../../trace/labels/wording';
 import { toFaultSpecs } from './search-fault';

@@ -2,7 +2,7 @@
  * A task of the first pass: it tries each single fault as permanent, short and long, and bisects between two lengths
  * whose outcomes differ. The sample proves nothing, so the exhaustive search does not rely on it.
  */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import type { Scenario } from '../../scenario/scenario';
 import { DEFAULT_UNTIL_US } from '../../scenario/schema/limits';
 import { KIND } from '../../trace/trace';

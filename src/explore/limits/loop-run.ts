@@ -1,5 +1,5 @@
 /** Follows the loops of a run beyond its end, and finds the iterations in which they stop or do something new. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import type { Plain } from '../../base/plain';
 import { MAX_UNTIL_US } from '../../kernel/api/spec';
 import type { WorldSpec } from '../../kernel/api/spec';

@@ -1,5 +1,5 @@
 /** Thins the ends of a fault in a run that is extended for a limit. A counting loop adds similar ends in each iteration. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import type { Trace } from '../../trace/trace';
 import type { FaultCandidate } from '../faults/candidate';
 import { keyWithoutNumbers } from '../faults/moments';

@@ -1,6 +1,6 @@
 /** Finds the activity of a run that lies outside the limits of its search, and the edit that includes it. */
-import { grouped } from '../../base/count';
-import { formatMoment, formatTime } from '../../base/time';
+import { grouped } from '../../base/wording/count';
+import { formatMoment, formatTime } from '../../base/wording/time';
 import { MAX_UNTIL_US } from '../../kernel/api/spec';
 import type { Scenario } from '../../scenario/scenario';
 import { durationLiteral } from '../../scenario/schema/units';

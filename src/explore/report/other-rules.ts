@@ -1,5 +1,5 @@
 /** A search ends at its first failure. This continues it, so that each other rule of a user's code gets a verdict. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Scenario } from '../../scenario/scenario';
 import type { Bounds } from '../faults/candidate';
 import { isErrorGoal } from '../goal';

@@ -1,5 +1,5 @@
 /** Lists what the limits of a search include and exclude. */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import type { Scenario } from '../../scenario/scenario';
 import { listText } from '../../trace/labels/wording';
 import type { Bounds } from '../faults/candidate';

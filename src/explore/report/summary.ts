@@ -1,7 +1,7 @@
 /** Progress and result messages of a search. They state exactly what was covered. */
-import { countText, grouped } from '../../base/count';
-import { detailSuffix } from '../../base/rule-detail';
-import { formatTime } from '../../base/time';
+import { countText, grouped } from '../../base/wording/count';
+import { detailSuffix } from '../../base/wording/rule-detail';
+import { formatTime } from '../../base/wording/time';
 import { listText } from '../../trace/labels/wording';
 import { searchFaultText } from '../faults/describe-fault';
 import type { Goal } from '../goal';

@@ -1,6 +1,6 @@
 /** The verdict of a search without a failure, for the command line, the tests and the editor. */
-import { countText } from '../../base/count';
-import { formatTime } from '../../base/time';
+import { countText } from '../../base/wording/count';
+import { formatTime } from '../../base/wording/time';
 import { searchKeyPath } from '../../scenario/parse/found-by';
 import { spanLocation } from '../../scenario/parse/locations';
 import { entryAt, readYaml, valueAt } from '../../scenario/parse/yaml-tree';

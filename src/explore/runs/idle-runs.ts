@@ -6,7 +6,7 @@
  * Two runs therefore count as equivalent if each node has the same fields, the same timers and the same distinct events
  * in the same order. Their clock readings may differ if none is later in the complete run: its timeouts expire first.
  */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import type { WorldSpec } from '../../kernel/api/spec';
 import type { UserCodeView } from '../../kernel/api/user-code';
 import { skipToEnd, solePendingTimers } from '../../kernel/idle-time';

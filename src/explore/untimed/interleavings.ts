@@ -6,7 +6,7 @@
  * interned as numbers. A world is a row of numbers: one state per node, followed by the sorted pending inputs. Rows are
  * compared in full, so a hash collision cannot hide a state.
  */
-import { grown } from '../../base/collections';
+import { grown } from '../../base/structures/collections';
 import type { Plain } from '../../base/plain';
 import { createPairMap } from '../../check/pair-map';
 import { createNumbering } from '../../check/numbering';

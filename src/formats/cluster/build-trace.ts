@@ -1,7 +1,7 @@
 /** Merges the lanes of a run into a trace: in time order, and with each arrival after its send. */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import { MAX_TRACE_NODES } from '../../trace/builder';
-import { truncateText } from '../../base/text';
+import { truncateText } from '../../base/wording/text';
 import { KIND } from '../../trace/trace';
 import type { BandShow, EventDetail, Show } from '../../trace/trace';
 import { causalOrder } from '../events/causal-order';

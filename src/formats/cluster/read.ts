@@ -6,7 +6,7 @@
  */
 import { runToEnd } from '../../base/job';
 import { CLUSTER_LOG, attachClusterLogs } from '../../trace/cluster/report';
-import { truncateText } from '../../base/text';
+import { truncateText } from '../../base/wording/text';
 import { storedFiles, storedInput } from '../io/stored';
 import type { StoredFile } from '../io/stored';
 import type { FileHead, Format } from '../format';

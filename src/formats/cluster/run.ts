@@ -1,5 +1,5 @@
 /** The run that the logs describe, before it becomes a trace. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { RawEvent } from '../events/raw-event';
 import { ANY_LEADER, MAJORITY } from './rules/patterns';
 import type { Line } from './lines/scan';

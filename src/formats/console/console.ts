@@ -5,7 +5,7 @@
 import type { Format } from '../format';
 import { splitLines } from '../io/line-prefix';
 import type { Input, ReadContext } from '../io/reader';
-import { createUtf8Decoder } from '../../base/utf8';
+import { createUtf8Decoder } from '../../base/files/utf8';
 import { withDecoding } from '../io/with-decoding';
 import { resolveParents } from '../responses/parents';
 import { createSpansReader } from '../spans/read';

@@ -3,7 +3,7 @@
  * arrive before they were sent. The receiver's lane is then shifted by the minimum that restores causality.
  */
 import type { TraceClock } from '../../trace/trace';
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 
 /** A happens-before constraint between two lanes, with the recorded time at each end. */
 export interface SkewConstraint {

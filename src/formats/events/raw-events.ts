@@ -2,7 +2,7 @@
  * Builds a trace for formats that list individual events. It pairs the messages, corrects clock skew and sorts the
  * events. A send without evidence of its arrival gets the fate `unrecorded`.
  */
-import { grouped, groupedCountText } from '../../base/count';
+import { grouped, groupedCountText } from '../../base/wording/count';
 import { MAX_TRACE_NODES } from '../../trace/builder';
 import { KIND } from '../../trace/trace';
 import type { EventDetail, EventKind } from '../../trace/trace';

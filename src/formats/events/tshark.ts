@@ -2,7 +2,7 @@
  * Reader for the output of `tshark -T json`. A capture shows that a packet passed one point, not that it arrived. The
  * evidence of an arrival is the TCP acknowledgement or the DNS response.
  */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Format } from '../format';
 import { addRawEvents } from './raw-events';
 import type { RawEvent } from './raw-event';

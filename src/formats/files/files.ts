@@ -2,7 +2,7 @@
  * Reader for the joined files of one run, usually one log per node. It detects their common format, passes them to the
  * reader of that format, and translates the positions in its reports back to the files.
  */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Problem } from '../../base/problem';
 import { CLUSTER_LOG } from '../../trace/cluster/report';
 import type { LogPatterns } from '../cluster/rules/patterns';
@@ -12,7 +12,7 @@ import type { FileHead, Format, ReadOptions, TraceReader } from '../format';
 import { createReader } from '../io/reader';
 import type { ReadContext } from '../io/reader';
 import { QUICK_BYTES, headOfText } from '../io/sniff';
-import { encodeUtf8 } from '../../base/utf8';
+import { encodeUtf8 } from '../../base/files/utf8';
 import { withDecoding } from '../io/with-decoding';
 import { fieldRecords } from '../logs/field-records';
 import { firstItems } from '../logs/log-lines';

@@ -1,6 +1,6 @@
 /** Converts the lines of a Jepsen history to client operations: an invocation followed by ok, fail or unknown. */
 import type { Plain } from '../../trace/trace';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { KIND } from '../../trace/trace';
 import type { EventDetail, OperationStatus } from '../../kernel/event';
 import { numberOf, plainOf, stringOf } from '../plain';

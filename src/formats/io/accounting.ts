@@ -2,7 +2,7 @@
  * Accounts for the input that a reader does not draw. A line or record is either ignored by design, such as a TCP
  * acknowledgement, or not understood. Both are counted, and input that is not understood is reported with its position.
  */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import type { ProblemList } from '../problems';
 
 /** A 1-based line, or the 1-based number of a record in a format without lines, such as `{ span: 3 }`. */

@@ -5,7 +5,7 @@
 import { isBinary, withoutNuls } from './binary';
 import { createDecompressor } from './decompress';
 import { createTextNormalizer } from './normalize';
-import { encodeUtf8 } from '../../base/utf8';
+import { encodeUtf8 } from '../../base/files/utf8';
 
 export interface JoinedFile {
   /** The path in the header. Undefined for a text without headers. */

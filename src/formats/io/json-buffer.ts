@@ -1,6 +1,6 @@
 /** The byte buffer of the JSON stream: holds the unparsed input, finds where values end, and tracks line numbers. */
 import { parseJson } from './json-values';
-import { decodeUtf8 } from '../../base/utf8';
+import { decodeUtf8 } from '../../base/files/utf8';
 
 /** Values up to this size go through `JSON.parse` in one call. */
 export const MAX_PARSE_BYTES = 256 * 1024;

@@ -1,7 +1,7 @@
 /** Converts invalid UTF-8. It is nearly always in a Windows encoding, in a whole file or in single log lines. */
-import { concatBytes, decodeUtf8, encodeUtf8 } from '../../base/utf8';
-import { HIGH_CHARACTERS, decodeWindows, detectEncoding } from '../../base/windows-encodings';
-import type { DetectedEncoding, WindowsEncoding } from '../../base/windows-encodings';
+import { concatBytes, decodeUtf8, encodeUtf8 } from '../../base/files/utf8';
+import { HIGH_CHARACTERS, decodeWindows, detectEncoding } from '../../base/files/windows-encodings';
+import type { DetectedEncoding, WindowsEncoding } from '../../base/files/windows-encodings';
 
 const LINE_FEED = 0x0a;
 const SAMPLE_LENGTH = 64 * 1024;

@@ -5,7 +5,7 @@
  * and is decoded only on demand. In UTF-8 a line feed is never part of another character, so lines can be found without
  * decoding.
  */
-import { decodeUtf8, encodeUtf8 } from '../../base/utf8';
+import { decodeUtf8, encodeUtf8 } from '../../base/files/utf8';
 
 export interface Line {
   /** The line is [start, end) of these bytes, followed by a line feed or the end. `textOf` decodes it. */

@@ -2,9 +2,9 @@
  * Builds and resolves the references to named parts of a file: `diagram “Retry”, 2 of 3, id 3fa2c1`. Only parts with
  * equal names are numbered. The id is a fingerprint of the content, so a part is found after a rename or after an edit.
  */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { fingerprintOf } from '../../base/hash';
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import type { FilePart } from '../../trace/file-parts';
 
 export interface NamedPart {

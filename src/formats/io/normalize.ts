@@ -3,8 +3,8 @@
  * Windows-1252. If the first line ends in a lone carriage return, all carriage returns become line feeds.
  */
 import { UTF16_HEAD, createUtf16, detectUtf16 } from './utf16';
-import { concatBytes, decodeUtf8, encodeUtf8, isUtf8, utf8SplitPoint } from '../../base/utf8';
-import type { DetectedEncoding } from '../../base/windows-encodings';
+import { concatBytes, decodeUtf8, encodeUtf8, isUtf8, utf8SplitPoint } from '../../base/files/utf8';
+import type { DetectedEncoding } from '../../base/files/windows-encodings';
 import { detectLegacyEncoding, legacyToUtf8 } from './legacy-text';
 
 const EMPTY = new Uint8Array(0);

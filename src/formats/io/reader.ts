@@ -11,7 +11,7 @@ import { createJsonStream } from './json-stream';
 import type { JsonStream, JsonReviver } from './json-stream';
 import { createProblems } from '../problems';
 import type { ProblemList } from '../problems';
-import { concatBytes, createUtf8Decoder, encodeUtf8 } from '../../base/utf8';
+import { concatBytes, createUtf8Decoder, encodeUtf8 } from '../../base/files/utf8';
 
 /** Collects a file. `value` is complete once the input is finished and `step` has returned true. */
 export interface Input<T> {

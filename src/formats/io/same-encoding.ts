@@ -1,6 +1,6 @@
 /** Encodes the edited text of a file so that the rest keeps its bytes, even if the encoding was guessed wrongly. */
-import { encodeUtf8 } from '../../base/utf8';
-import { encodeWindows } from '../../base/windows-encodings';
+import { encodeUtf8 } from '../../base/files/utf8';
+import { encodeWindows } from '../../base/files/windows-encodings';
 import { decodeFile, decodeFileText } from './normalize';
 import { detectUtf16 } from './utf16';
 import type { Utf16 } from './utf16';

@@ -3,7 +3,7 @@ import type { FileHead } from '../format';
 import { createJsonStream } from './json-stream';
 import { decompressHead } from './decompress';
 import { createTextNormalizer } from './normalize';
-import { decodeUtf8, encodeUtf8 } from '../../base/utf8';
+import { decodeUtf8, encodeUtf8 } from '../../base/files/utf8';
 
 /** Maximum number of bytes used for format detection. Most files are detected from the first `QUICK_BYTES`. */
 export const HEAD_BYTES = 16 * 1024 * 1024;

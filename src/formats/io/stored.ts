@@ -2,9 +2,9 @@
  * Stores a log, or the joined logs of several nodes, as the chunks in which it was read. A block of lines is decoded on
  * demand, so a log costs its own bytes and no copy.
  */
-import { firstWhere } from '../../base/binary-search';
-import { grouped } from '../../base/count';
-import { concatBytes, decodeUtf8, encodeUtf8 } from '../../base/utf8';
+import { firstWhere } from '../../base/structures/binary-search';
+import { grouped } from '../../base/wording/count';
+import { concatBytes, decodeUtf8, encodeUtf8 } from '../../base/files/utf8';
 import { splitLines } from './line-prefix';
 import type { Input } from './reader';
 import { MAX_JOINED_MB, countLines, isJoined, splitAtHeaders } from './joined';

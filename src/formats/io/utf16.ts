@@ -2,7 +2,7 @@
  * Decodes UTF-16, which some shells write when output is redirected to a file. It is detected by a byte order mark or
  * by alternating zero bytes.
  */
-import { encodeUtf8 } from '../../base/utf8';
+import { encodeUtf8 } from '../../base/files/utf8';
 
 export type Utf16 = 'utf-16le' | 'utf-16be';
 

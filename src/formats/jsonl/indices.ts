@@ -1,4 +1,4 @@
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 
 /**
  * Maps the event numbers of a file to rows. They are equal in a complete file. If lines were removed they diverge, and

@@ -5,7 +5,7 @@
 import { EVENT_KINDS, KIND } from '../../trace/trace';
 import type { EventDetail, EventKind, Trace } from '../../trace/trace';
 import type { TraceBuilder } from '../../trace/builder';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import type { ProblemList } from '../problems';
 import { repairFields, nodeId } from './fields';
 import type { Ids } from './ids';

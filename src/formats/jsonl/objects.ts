@@ -5,7 +5,7 @@
  */
 import { textOf } from '../io/line-source';
 import type { Line, LineSource } from '../io/line-source';
-import { decodeUtf8 } from '../../base/utf8';
+import { decodeUtf8 } from '../../base/files/utf8';
 
 export interface ObjectLine extends Line {
   /** Number of lines that were joined, if the object was assembled. */

@@ -6,7 +6,7 @@
  */
 import { LOSE_REASONS } from '../../trace/trace';
 import type { PlainObject } from '../../trace/trace';
-import { decodeUtf8, encodeUtf8 } from '../../base/utf8';
+import { decodeUtf8, encodeUtf8 } from '../../base/files/utf8';
 
 /** Result of the fast path: the common fields and those that link and label the event. The values in `set` are null. */
 export type QuickEvent = { readonly i: number; readonly t: number; readonly node: string; readonly kind: string } & {

@@ -4,7 +4,7 @@
  * a colon is a field.
  */
 import type { SearchWord } from '../../trace/trace';
-import { decodeUtf8 } from '../../base/utf8';
+import { decodeUtf8 } from '../../base/files/utf8';
 
 const LINE_FEED = 0x0a;
 const QUOTE = 0x22;

@@ -3,7 +3,7 @@
  * problems are still being listed.
  */
 import type { EventKind } from '../../trace/trace';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import { scanJson } from '../io/json-scan';
 import { textOf } from '../io/line-source';
 import type { ProblemList } from '../problems';

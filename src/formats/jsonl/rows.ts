@@ -2,7 +2,7 @@
  * The rows of a trace and their source lines. Each line fills a row of the columns immediately and is otherwise kept as
  * text. The remaining fields of an event are parsed again on demand.
  */
-import { grown } from '../../base/collections';
+import { grown } from '../../base/structures/collections';
 import { createTraceBuilder } from '../../trace/builder';
 import type { TraceBuilder } from '../../trace/builder';
 import { EVENT_KINDS, KIND } from '../../trace/trace';

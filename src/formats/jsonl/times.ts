@@ -3,7 +3,7 @@
  * 1970. Such times are made relative to the first event, whose date is reported in a note.
  */
 
-import { dateText } from '../../base/clock-time';
+import { dateText } from '../../base/wording/clock-time';
 import { createTimestamps } from '../io/timestamps';
 
 /** Microseconds per unit. */

@@ -1,6 +1,6 @@
 /** Readers for structured logs (JSON, logfmt, CSV) that have vector clocks, sender and receiver, or request ids. */
 import { runToEnd } from '../../base/job';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Format } from '../format';
 import { isRawSendOrDelivery } from '../events/raw-event';
 import { addRawEvents } from '../events/raw-events';

@@ -2,7 +2,7 @@
  * Derives messages from a structured log. A message is drawn only if the log indicates its direction. Other lines with
  * the same request id are marked as related, without an arrow.
  */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { UNKNOWN_TYPE } from '../events/raw-event';
 import type { RawEvent } from '../events/raw-event';
 import type { FieldLine, WriterFields } from './fields';

@@ -4,7 +4,7 @@ import { numberedRowsOfCsv } from '../io/csv';
 import { createJsonStream } from '../io/json-stream';
 import { parseJson } from '../io/json-values';
 import { splitLoggerPrefix } from '../io/line-prefix';
-import { encodeUtf8 } from '../../base/utf8';
+import { encodeUtf8 } from '../../base/files/utf8';
 import { isJsonObject, jsonObjectsIn } from '../plain';
 import type { JsonObject } from '../plain';
 import { splitTimestamp } from '../shiviz/clock-line';

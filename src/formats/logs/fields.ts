@@ -1,5 +1,5 @@
 /** Extracts writer, time, endpoints and other data from a structured log line, using common field names. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { isJsonObject, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
 import { parseClock } from '../shiviz/clock';

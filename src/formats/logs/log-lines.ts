@@ -1,5 +1,5 @@
 /** The lines of a log, or of the joined logs of several nodes, with the container or file that each comes from. */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import { nodeNamesOf, splitJoined } from '../io/joined';
 import type { JoinedFile } from '../io/joined';
 import type { ReadOptions, TraceReader } from '../format';

@@ -5,7 +5,7 @@
  *
  * Add all peers first, then all writers, and then resolve the names.
  */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { nodeName } from '../../trace/names';
 import type { LogSource } from './log-lines';
 

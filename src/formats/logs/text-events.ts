@@ -1,5 +1,5 @@
 /** Converts the lines of a text log to events: messages, and notes on the lane of the node that wrote them. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { UNKNOWN_TYPE } from '../events/raw-event';
 import type { RawEvent } from '../events/raw-event';
 import type { Reporter } from '../io/accounting';

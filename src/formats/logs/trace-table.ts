@@ -1,5 +1,5 @@
 /** Parses a query trace as Cassandra's shell prints it: a table with `activity`, `timestamp` and `source`. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { cleanLine, splitLines } from '../io/line-prefix';
 import type { LogLine, LogSource } from './log-lines';
 

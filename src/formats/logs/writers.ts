@@ -2,7 +2,7 @@
  * Finds the node that wrote a line of a text log. A line can offer several names: its container or file, a thread, a
  * logger, and the words before its verb. The writer is the name that other lines send to or receive from.
  */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import type { LogSource } from './log-lines';
 import { NAME } from './message-patterns';
 import type { NodeNames } from './node-names';

@@ -1,5 +1,5 @@
 /** The logical clocks of a story, as texts for the notes and the arrows of its sequence diagram. */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { storyClocks, suppliesClocks } from '../../diagram/content/story-clocks';
 import { computedTexts } from '../../trace/clocks/labels';

@@ -2,7 +2,7 @@
  * The constraints on the order of a sequence diagram. Each rule names two kinds of points. If a point of the first kind
  * happened before one of the second kind, its line stands above the other's.
  */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { byPlace } from './places';
 import type { Place } from './places';
 import type { Statement } from './statements';

@@ -2,8 +2,8 @@
  * Escapes text for Mermaid. Characters that could end a statement, start a comment or directive, or be read as markup
  * become character codes, which Mermaid decodes after parsing.
  */
-import { isolateRtl } from '../../base/bidi';
-import { oneLine, truncateText } from '../../base/text';
+import { isolateRtl } from '../../base/wording/bidi';
+import { oneLine, truncateText } from '../../base/wording/text';
 
 /** Letters, digits, spaces and the punctuation that has no meaning in Mermaid or HTML. */
 const SAFE = /^[\p{L}\p{N} _.,=()[\]{}/+*|?!'→←↛…✗✓“”‘’«»·×±≤≥≈−–—-]$/u;

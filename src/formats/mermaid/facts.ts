@@ -1,5 +1,5 @@
 /** Converts what a story draws on its lanes to text: labels, cards, rows of ticks, blocks and strips. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { markAt } from '../../diagram/content/calls';
 import { recovers } from '../../diagram/content/sentence';
 import { isLabelDeferred, markLabel } from '../../diagram/content/mark-label';

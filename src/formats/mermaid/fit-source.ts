@@ -1,5 +1,5 @@
 /** Shortens the notes of a sequence diagram until its source fits Mermaid's limit. */
-import { truncateText } from '../../base/text';
+import { truncateText } from '../../base/wording/text';
 import { MERMAID_MAX_CHARS } from '../../diagram/sequence-layout';
 import { sourceOf } from './source';
 import type { Arrow, Note, SequenceContent, Statement } from './statements';

@@ -1,5 +1,5 @@
 /** The participants of a sequence diagram: the name and the subtitle of each lane. */
-import { displayWidth } from '../../base/text';
+import { displayWidth } from '../../base/wording/text';
 import { headFacts, settingOf, stillTime } from '../../diagram/content/head-facts';
 import { isEvident, laneName, laneNameLines } from '../../diagram/content/lane-names';
 import { nodesIn } from '../../diagram/content/text-frame';

@@ -1,5 +1,5 @@
 /** Groups the facts of a lane into notes. A mark has one note for each delivery that facts follow. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { STATUS_KINDS } from '../../diagram/scene/node-status';
 import { laneIndexOf, ownerOf } from '../../diagram/structure/lane-list';

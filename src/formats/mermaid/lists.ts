@@ -5,7 +5,7 @@
  *     Log: […, append 2] (new, committed)    the changed part of a longer one
  *     Log: [bread], [tea] was truncated      removed entries follow the list
  */
-import { displayWidth } from '../../base/text';
+import { displayWidth } from '../../base/wording/text';
 import type { Box, FigureHead } from '../../trace/figures/data';
 import { describeBoxes } from '../../trace/figures/describe';
 import type { ListContext } from '../../trace/figures/reader';

@@ -1,6 +1,6 @@
 /** Adds the pinned notes and the sentence to the sorted statements of an export. */
-import { addTo } from '../../base/collections';
-import { truncateText } from '../../base/text';
+import { addTo } from '../../base/structures/collections';
+import { truncateText } from '../../base/wording/text';
 import { shownSentence, lookOfSentence } from '../../diagram/content/sentence';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { ownerOf } from '../../diagram/structure/lane-list';

@@ -1,5 +1,5 @@
 /** The label of a message. A horizontal arrow hides the time in transit, so remarks state what a slope would show. */
-import { formatDuration } from '../../base/duration';
+import { formatDuration } from '../../base/wording/duration';
 import { arrowText } from '../../diagram/content/arrow-text';
 import type { MessageRef } from '../../diagram/content/arrow-text';
 import { latencyOf } from '../../diagram/content/delays';

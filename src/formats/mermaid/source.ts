@@ -1,5 +1,5 @@
 /** Prints the statements of a sequence diagram in Mermaid's syntax. */
-import { truncatedLine } from '../../base/text';
+import { truncatedLine } from '../../base/wording/text';
 import { mermaidName, mermaidText } from './escape';
 import { isLine } from './statements';
 import type { Arrow, Band, Note, SequenceContent } from './statements';

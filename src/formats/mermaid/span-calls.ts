@@ -1,5 +1,5 @@
 /** Finds the calls of a span trace among its messages, and folds consecutive equal calls. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { Explanation } from '../../trace/span-report/explanation';
 import { operationKey } from '../../trace/span-report/operation';

@@ -1,7 +1,7 @@
 /** Adds what spans record to the lines of a sequence diagram: durations, failures and loops of equal calls. */
-import { grouped } from '../../base/count';
-import { formatDuration } from '../../base/duration';
-import { truncatedLine } from '../../base/text';
+import { grouped } from '../../base/wording/count';
+import { formatDuration } from '../../base/wording/duration';
+import { truncatedLine } from '../../base/wording/text';
 import { SPAN_FLAG, isUnrecovered } from '../../trace/span-report/explanation';
 import type { SpanTable } from '../../trace/span-report/explanation';
 import { hasTimes } from '../../trace/span-report/tree-rows';

@@ -1,5 +1,5 @@
 /** Converts sorted rows to statements. The send of a split message becomes a note: “sends Put to a and b”. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { originGlyphOf } from '../../diagram/content/origin-glyphs';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { nodesAt } from '../../diagram/structure/lane-list';

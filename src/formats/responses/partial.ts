@@ -1,5 +1,5 @@
 /** Detects that a response of a tracing server is one page of a result, or a partial result. */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import { asJsonObject, firstOf, isJsonObject, listOf, lowerCaseOf, numberOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
 import { errorMessages, quoted } from './server-errors';

@@ -1,7 +1,7 @@
 /** Names the diagrams of a file, for the list of its executions. */
-import { fencedLineFlags } from '../../base/code-fences';
-import { withoutMarkup } from '../../base/inline-markup';
-import { truncatedLine } from '../../base/text';
+import { fencedLineFlags } from '../../base/markdown/code-fences';
+import { withoutMarkup } from '../../base/markdown/inline-markup';
+import { truncatedLine } from '../../base/wording/text';
 import { withoutStyles } from './plantuml-lines';
 import { labelText } from './sequence';
 import type { SourceLine } from './sequence';

@@ -5,8 +5,8 @@
  * with that counter, or an event that knew of it. Of the newly known events, only those that no other one already knew
  * are direct causes (the transitive reduction).
  */
-import { firstWhere } from '../../base/binary-search';
-import { memoize } from '../../base/memoize';
+import { firstWhere } from '../../base/structures/binary-search';
+import { memoize } from '../../base/structures/memoize';
 import { nodeName } from '../../trace/names';
 import { parseClock } from './clock';
 import type { LogRecord } from './records';

@@ -8,13 +8,13 @@
  * throws or hangs, for any log or expression. An incomplete log opens with a note on what is missing.
  */
 import { runToEnd } from '../../base/job';
-import { countText } from '../../base/count';
-import { endOfLine } from '../../base/text';
+import { countText } from '../../base/wording/count';
+import { endOfLine } from '../../base/wording/text';
 import { createTraceBuilder } from '../../trace/builder';
 import { shiftClocks, shiftNotes } from '../events/clock-skew';
 import type { ReadOptions, TraceReader } from '../format';
-import { createUtf8Decoder } from '../../base/utf8';
-import type { Utf8Decoder } from '../../base/utf8';
+import { createUtf8Decoder } from '../../base/files/utf8';
+import type { Utf8Decoder } from '../../base/files/utf8';
 import { createProblems } from '../problems';
 import { cleanLogText } from './clean-text';
 import type { ShivizContext } from './context';

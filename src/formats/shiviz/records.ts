@@ -5,7 +5,7 @@
  * even for a hostile expression or log. The generators yield after a few milliseconds of work.
  */
 import type { Matcher } from '../../base/regex/match';
-import { endOfLine } from '../../base/text';
+import { endOfLine } from '../../base/wording/text';
 import { countLines } from '../io/joined';
 
 /** Maximum size of a record. The line limit applies to expressions that can cover any number of lines. */

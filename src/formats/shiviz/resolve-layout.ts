@@ -1,5 +1,5 @@
 /** Determines the record pattern and the execution delimiter of a log, and where its records start. */
-import { endOfLine } from '../../base/text';
+import { endOfLine } from '../../base/wording/text';
 import { valuesIn } from '../io/sniff';
 import { countClockLines } from './by-line';
 import { LOG_SAMPLE_CHARS, LOG_SAMPLE_LINES } from './clean-text';

@@ -8,7 +8,7 @@
 import type { TraceBuilder } from '../../trace/builder';
 import type { EventDetail, PlainObject } from '../../trace/trace';
 import { KIND } from '../../trace/trace';
-import { truncateText, oneLine } from '../../base/text';
+import { truncateText, oneLine } from '../../base/wording/text';
 import type { LogEvent, LogEvents } from './events';
 import type { CausalOrder } from './order';
 

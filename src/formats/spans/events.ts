@@ -13,7 +13,7 @@ import type { Message } from './message';
 import type { Messages } from './messages';
 import { createRowDetails, workName } from './row-details';
 import type { RowDetails } from './row-details';
-import { radixSortRows } from '../../base/radix-sort';
+import { radixSortRows } from '../../base/structures/radix-sort';
 import type { RowColumns } from './rows';
 import type { Span } from '../../spans/span';
 import type { SpanPairs } from '../../spans/span-pairs';

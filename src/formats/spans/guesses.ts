@@ -1,5 +1,5 @@
 /** Reports the messages and lanes that the spans do not prove. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Message, MessageContext } from './message';
 import { isUnnamed } from '../../spans/span';
 import type { Span } from '../../spans/span';

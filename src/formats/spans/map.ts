@@ -1,9 +1,9 @@
 /** Converts one group of spans to a trace with lanes, messages and work, and corrects and reports clock skew. */
 import type { TraceBuilder } from '../../trace/builder';
 import type { TraceClock } from '../../trace/trace';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { inRanges } from '../../base/job';
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import { attachExplained } from '../../trace/span-report/explained';
 import { analyzeSpans, explainSpans } from '../../span-analysis/analyze';
 import { compareWithTypical } from '../../span-analysis/trace-list';
@@ -16,7 +16,7 @@ import { START_PRECISION_NS, linkSpans } from '../../spans/link-spans';
 import type { LinkOptions } from '../../spans/link-spans';
 import { messagesOf } from './messages';
 import type { SpanIds } from '../../spans/trace-groups';
-import { radixSortRows } from '../../base/radix-sort';
+import { radixSortRows } from '../../base/structures/radix-sort';
 import type { Log, Process, Span } from '../../spans/span';
 
 const MAX_SPANS = 300_000;

@@ -1,7 +1,7 @@
 /**
  * Reader for span formats. It converts the file to spans, maps one group of traces, and lists the others as executions.
  */
-import { countText, grouped } from '../../base/count';
+import { countText, grouped } from '../../base/wording/count';
 import { inRanges } from '../../base/job';
 import type { Problem } from '../../base/problem';
 import { traceLabel } from '../../trace/span-report/text';

@@ -1,5 +1,5 @@
 /** Identifies a group of linked traces among those of its file, by the id of any of its traces. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import type { Span } from '../../spans/span';
 import type { FilePart } from '../../trace/file-parts';
 import { partLabel } from '../io/named-parts';

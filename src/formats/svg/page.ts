@@ -3,8 +3,8 @@
  * view.
  */
 import type { DrawWindowOptions } from '../../diagram/draw/window';
-import { countText } from '../../base/count';
-import { formatTime } from '../../base/time';
+import { countText } from '../../base/wording/count';
+import { formatTime } from '../../base/wording/time';
 import { heightOf, readableScale, yOf } from '../../diagram/layout/axis';
 import { momentsOf } from '../../diagram/structure/row-axis';
 import type { Axis } from '../../diagram/layout/axis';

@@ -1,6 +1,6 @@
 /** The page around the timeline or the tree of a span trace: its title, facts, legend and notes. */
-import { countText } from '../../base/count';
-import { formatDuration } from '../../base/duration';
+import { countText } from '../../base/wording/count';
+import { formatDuration } from '../../base/wording/duration';
 import { fitText } from '../../diagram/layout/labels';
 import { FONT_PX } from '../../diagram/timeline/frame';
 import { criticalPathLegend } from '../../diagram/timeline/timeline';

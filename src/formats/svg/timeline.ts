@@ -1,5 +1,5 @@
 /** Writes the timeline of a span trace as an SVG file, with the renderer of the view. */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import { fitNames } from '../../diagram/content/short-names';
 import { fitText, fitsIn, textWidthPx } from '../../diagram/layout/labels';
 import { lanesOfPart } from '../../diagram/structure/part';
@@ -14,7 +14,7 @@ import type { TimeScale } from '../../diagram/timeline/time-scale';
 import { omittedText, overlapText } from '../../diagram/timeline/timeline';
 import type { Timeline } from '../../diagram/timeline/timeline';
 import { shownEventCaption } from '../../trace/story/shown-caption';
-import { oneLine } from '../../base/text';
+import { oneLine } from '../../base/wording/text';
 import type { EventDetails, Trace } from '../../trace/trace';
 import { noteBadges } from './notes';
 import { MAX_SVG_NODES } from './options';

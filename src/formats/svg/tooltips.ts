@@ -13,7 +13,7 @@ import { foldLabel } from '../../diagram/content/fold-labels';
 import { splitJsonPointer } from '../../trace/state/field-changes';
 import { ORIGINS } from '../../trace/compare/merged';
 import { shownEventCaption } from '../../trace/story/shown-caption';
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import { KIND } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { originLabel } from './comparison';

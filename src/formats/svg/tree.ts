@@ -1,5 +1,5 @@
 /** Draws the span tree as SVG, for an image file and for the player. */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import { BOLD_WIDTH_FACTOR } from '../../diagram/frame/ruler';
 import { fitText, textWidthPx } from '../../diagram/layout/labels';
 import { FONT_PX } from '../../diagram/timeline/frame';

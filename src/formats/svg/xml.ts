@@ -1,6 +1,6 @@
 /** Formats numbers and untrusted text for XML. */
-import { isolateRtl } from '../../base/bidi';
-import { oneLine } from '../../base/text';
+import { isolateRtl } from '../../base/wording/bidi';
+import { oneLine } from '../../base/wording/text';
 
 /** Matches the common case of a text that needs no escaping. */
 const PLAIN = /^[ !#-%'-;=?-~·…→←▸±−—]*$/;

@@ -1,5 +1,5 @@
 /** Reader for Elastic APM transactions and spans, as stored documents or as a search response. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { asJsonObject, isJsonObject, lowerCaseOf, numberOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
 import type { Span, SpanKind, SpanNote } from '../../spans/span';

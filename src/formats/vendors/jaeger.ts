@@ -3,7 +3,7 @@
  * of spans. Also reads the two forms that Jaeger sends and stores, with integer ids (Thrift) or base64 ids (protobuf),
  * in which a value's type is part of its key.
  */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Plain } from '../../trace/trace';
 import type { Format } from '../format';
 import type { JsonReviver } from '../io/json-stream';

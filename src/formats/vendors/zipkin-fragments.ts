@@ -1,5 +1,5 @@
 /** Merges Zipkin's fragments: records without a time that add tags or annotations to a span that was sent separately. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import type { MutableSpan, Span } from '../../spans/span';
 
 /** Adds each fragment to the span of its service with the same ID, and returns the merged fragments. */

@@ -1,6 +1,6 @@
 /** Starts workers from the files of the package, which are read on first use. */
 import { workspace } from 'vscode';
-import { memoizeLoad } from '../../base/memoize';
+import { memoizeLoad } from '../../base/structures/memoize';
 import type { Thread } from '../../explore/threads';
 import { ENGINE_FILES } from '../../user-code/engine';
 import { linkWorker } from '../../player/html/link-worker';

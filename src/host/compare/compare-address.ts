@@ -2,7 +2,7 @@
  * Encodes the two sides of a comparison in a URI, so that it is an ordinary document whose tab survives a reload.
  * Independent of VS Code.
  */
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 
 /** A scenario or recording, optionally with another seed or at an earlier version. */
 export interface SideAddress {

@@ -1,6 +1,6 @@
 /** Creates a scenario file and opens its diagram. Every new scenario, copy, variant and counterexample is created here. */
 import { Uri, ViewColumn, window, workspace } from 'vscode';
-import { reservedNameProblem } from '../../base/file-names';
+import { reservedNameProblem } from '../../base/files/file-names';
 import { keepBuiltInPage } from '../active-file';
 import { exists, nameOf } from '../files';
 import { freeName } from '../free-name';

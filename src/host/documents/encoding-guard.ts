@@ -1,7 +1,7 @@
 /** Prevents an edit from damaging a file that is not in UTF-8, or that VS Code reads in the wrong encoding. */
 import { window, workspace } from 'vscode';
 import type { TextDocument, Uri } from 'vscode';
-import { isUtf8 } from '../../base/utf8';
+import { isUtf8 } from '../../base/files/utf8';
 import { decodeFile } from '../../formats/io/normalize';
 import { inSameEncoding } from '../../formats/io/same-encoding';
 import { decodeAsEditor, exists, isMisread, nameOf, unsavedTextOf } from '../files';

@@ -9,7 +9,7 @@ import type { Files } from '../../scenario/parse/extend';
 import { bundledUri, isBundled } from '../bundled-files';
 import { isCodeFile } from './code-problems';
 import { SCENARIO_FILES } from './scenario-files';
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 import { pathInside } from '../uris';
 
 const CODE_FILES = '**/*.{ts,js}';

@@ -1,6 +1,6 @@
 /** Finds the notes files of a run, and the runs of notes files, by the rule of notes-owner.ts. */
 import { Uri, workspace } from 'vscode';
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 import { withoutCopies } from '../../notes/user/identical-notes';
 import { isNotesFile } from '../../notes/user/notes-name';
 import { createOwnerRule, mayName, omissionWarning, orphanWarning } from '../../notes/user/notes-owner';

@@ -4,8 +4,8 @@
  */
 import { Disposable, workspace } from 'vscode';
 import type { Uri } from 'vscode';
-import { foldedPath } from '../../base/file-names';
-import { isUtf8 } from '../../base/utf8';
+import { foldedPath } from '../../base/files/file-names';
+import { isUtf8 } from '../../base/files/utf8';
 import { decodeFileText } from '../../formats/io/normalize';
 import type { Gallery } from '../../notes/course/gallery';
 import { diskSpelling } from '../../notes/user/disk-spelling';

@@ -1,7 +1,7 @@
 /** Chooses the file for a new note. Each author has one per run, so that a merge in Git has no conflict. */
 import { Uri, workspace } from 'vscode';
-import { addTo } from '../../base/collections';
-import { baseName } from '../../base/relative-path';
+import { addTo } from '../../base/structures/collections';
+import { baseName } from '../../base/files/relative-path';
 import { byOriginality, hasCopyName } from '../../notes/user/identical-notes';
 import { authorOfFile, isNamedFor, isSameAuthor, notesFileNames } from '../../notes/user/notes-name';
 import { createOwnerRule } from '../../notes/user/notes-owner';

@@ -3,7 +3,7 @@
  * pasted.
  */
 import { Uri, workspace } from 'vscode';
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 import { BUNDLED_SCHEME, isBundled } from '../bundled-files';
 
 /**

@@ -1,5 +1,5 @@
 /** The variants among the workspace's scenarios, by the rule of notes/user/variants.ts, and the notes of each run. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import type { ReaderNote } from '../../notes/user/notes-file';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
 import { findVariants, originalReferenceOf } from '../../notes/user/variants';

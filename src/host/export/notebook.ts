@@ -1,7 +1,7 @@
 /** The notebook of a workspace: the runs that its readers wrote or annotated, in the book's order. */
 import { RelativePattern, Uri } from 'vscode';
 import type { CancellationToken } from 'vscode';
-import { isOwnNote } from '../../base/link-note';
+import { isOwnNote } from '../../base/wording/link-note';
 import { MODELS } from '../../models/registry';
 import type { Gallery } from '../../notes/course/gallery';
 import { namesakeOf } from '../../notes/course/namesake';

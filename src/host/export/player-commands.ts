@@ -1,6 +1,6 @@
 /** *Present* and *Export as Web Page…*: the player of a chapter, a diagram, a Markdown file or a folder. */
 import { CancellationError, ProgressLocation, Uri, ViewColumn, commands, env, window, workspace } from 'vscode';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { CHAPTERS, chapterName } from '../../notes/course/chapters';
 import { runName } from '../../notes/user/run-name';
 import { buildDeck } from '../../player/build-deck';

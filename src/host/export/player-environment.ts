@@ -1,7 +1,7 @@
 /** File access for the player in VS Code. An address is the string of a URI. */
 import { CancellationError, FileSystemError, Uri, workspace } from 'vscode';
 import type { CancellationToken } from 'vscode';
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 import { MODELS } from '../../models/registry';
 import { isNotesFile } from '../../notes/user/notes-name';
 import { folderOf } from '../../notes/user/run-name';

@@ -1,6 +1,6 @@
 /** Draws the story of a scenario file as an SVG, for hovers and for diagrams that are inserted into Markdown. */
 import type { Uri } from 'vscode';
-import { isLinkNote } from '../../base/link-note';
+import { isLinkNote } from '../../base/wording/link-note';
 import { titleOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { runName } from '../../notes/user/run-name';

@@ -1,7 +1,7 @@
 /** “Find Received Trace…”: searches all kept traces by their spans, logs, status or ID. */
 import { ThemeIcon, window } from 'vscode';
 import type { QuickPickItem } from 'vscode';
-import { countText, grouped } from '../../base/count';
+import { countText, grouped } from '../../base/wording/count';
 import type { LiveFeed } from './live-feed';
 import { quickPickItemOf } from './trace-items';
 

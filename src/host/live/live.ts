@@ -1,7 +1,7 @@
 /** “Receive Traces”: a local receiver and the diagram of its traces. No port is open until the user starts it. */
 import { Disposable, StatusBarAlignment, TabInputCustom, Uri, commands, env, window } from 'vscode';
 import type { CustomDocument, CustomReadonlyEditorProvider, ExtensionContext } from 'vscode';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { ReceiverEvent, ReceiverModule, ReceiverThread } from '../../receiver/receiving';
 import type { Host } from '../host';
 import { registerStubFileSystem } from '../no-files';

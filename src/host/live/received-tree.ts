@@ -1,5 +1,5 @@
 /** The nodes of the tree “Received Traces”: the newest traces, then the others in groups. Independent of VS Code. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { ReceivedTrace } from '../../receiver/receiving';
 import type { LiveFeed } from './live-feed';
 

@@ -9,8 +9,8 @@ import {
   commands,
   window,
 } from 'vscode';
-import { countText, grouped } from '../../base/count';
-import { formatDuration } from '../../base/duration';
+import { countText, grouped } from '../../base/wording/count';
+import { formatDuration } from '../../base/wording/duration';
 import type { Route } from '../../receiver/receiving';
 import { findReceived } from './find-received';
 import type { LiveFeed } from './live-feed';

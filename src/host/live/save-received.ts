@@ -4,7 +4,7 @@ import type { Uri } from 'vscode';
 import type { Host } from '../host';
 import { saveFolder, unusedFile } from '../save-location';
 import { writeVerified } from '../write-file';
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { openAsDiagram } from '../recording/open-recording';
 import type { LiveFeed } from './live-feed';
 

@@ -1,9 +1,9 @@
 /** The texts of a trace in the lists of received traces and of a server's traces. Independent of VS Code. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { ReceivedTrace } from '../../receiver/receiving';
 import type { TraceStatus } from '../../trace/span-report/explanation';
 import { TRACE_STATUSES, isProblem } from '../../trace/span-report/finding-kinds';
-import { formatDuration } from '../../base/duration';
+import { formatDuration } from '../../base/wording/duration';
 
 /** `failedSpans` is set if only the number of failed spans is known. `spans` is 0 if it is unknown. */
 export type ListedTrace = ReceivedTrace & { readonly failedSpans?: number };

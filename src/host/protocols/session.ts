@@ -1,7 +1,7 @@
 /** The editor's state for a scenario whose protocol is user code: its status line, its verdict and its marked line. */
 import { Disposable, commands, window } from 'vscode';
 import type { Uri } from 'vscode';
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 import type { ProtocolAction, ProtocolStatus } from '../../rpc/protocol-status';
 import type { Host } from '../host';
 import { puzzleCheck, puzzleOf } from '../puzzles/open-puzzle';

@@ -1,5 +1,5 @@
 /** Pauses a background search at its time limit and while it is not visible. Independent of VS Code. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Bounds } from '../../explore/faults/candidate';
 import type { Progress } from '../../explore/plan';
 import { searchStageText } from '../../explore/report/summary';

@@ -1,6 +1,6 @@
 /** Recognizes the scenario of a puzzle, and runs its judge in the background. */
 import { Uri } from 'vscode';
-import { baseName, resolvePath } from '../../base/relative-path';
+import { baseName, resolvePath } from '../../base/files/relative-path';
 import type { JobState } from '../../jobs/jobs';
 import { puzzleOfModel } from '../../puzzles/catalogue';
 import type { Puzzle } from '../../puzzles/catalogue';

@@ -2,7 +2,7 @@
 import { Range, ViewColumn, commands, workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import { joinedPart } from '../../formats/io/joined';
-import { decodeUtf8 } from '../../base/utf8';
+import { decodeUtf8 } from '../../base/files/utf8';
 import type { LogPosition } from '../../trace/cluster/report';
 import type { SourceLocation } from '../../trace/source-location';
 import { isFolder } from '../files';

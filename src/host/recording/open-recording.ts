@@ -1,7 +1,7 @@
 /** “Open Trace or Log…”: opens a file, a folder, a trace on a server or a bundled recording as a diagram. */
 import { Uri, commands, window, workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 import { findFiles } from '../files';
 import { uriOf } from '../gallery';
 import type { Host } from '../host';

@@ -1,9 +1,9 @@
 /** The Test Explorer's items: folders, their scenarios, and each scenario's expectations. */
 import { Range, Uri, workspace } from 'vscode';
 import type { Disposable, TestController, TestItem, TestItemCollection } from 'vscode';
-import { isAppleDouble } from '../../base/file-names';
+import { isAppleDouble } from '../../base/files/file-names';
 import type { Problem } from '../../base/problem';
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 import type { Files } from '../../scenario/parse/extend';
 import type { Scenario } from '../../scenario/scenario';
 import { loadScenarioFiles } from '../code/protocol-files';

@@ -1,5 +1,5 @@
 /** Handles the queries of a comparison view. Independent of VS Code. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { EventComparison, NodeState, PerspectiveTable } from '../../rpc/messages';
 import { isProcessEvent } from '../../trace/causality';
 import { changeOf, isShifted } from '../../trace/compare/compare';

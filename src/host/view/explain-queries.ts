@@ -4,7 +4,7 @@ import { explanationChunk, packExplanation } from '../../rpc/packed-explanation'
 import { attachExplained, explainedOf } from '../../trace/span-report/explained';
 import type { SpanDetail } from '../../trace/span-report/explained';
 import type { TimeComparison } from '../../trace/span-report/explanation';
-import { truncateText } from '../../base/text';
+import { truncateText } from '../../base/wording/text';
 import type { PlainObject } from '../../trace/trace';
 import type { LiveRun } from './feed';
 

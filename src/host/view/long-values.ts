@@ -4,9 +4,9 @@
  */
 import type { Plain, PlainObject } from '../../base/plain';
 import type { EventDetail, EventDetails } from '../../kernel/event';
-import { sizeOf } from '../../base/persistent';
-import { grouped } from '../../base/count';
-import { plainText } from '../../base/text';
+import { sizeOf } from '../../base/structures/persistent';
+import { grouped } from '../../base/wording/count';
+import { plainText } from '../../base/wording/text';
 
 /** Maximum entries of a value in an event, and in a node's state, which is shown only once and may be larger. */
 const MAX_IN_EVENT = 200;

@@ -3,7 +3,7 @@
  * from VS Code.
  */
 import type { QuickPickItem, QuickPickItemKind, Uri } from 'vscode';
-import { groupedCountText } from '../../base/count';
+import { groupedCountText } from '../../base/wording/count';
 import { MAX_SVG_EVENTS } from '../../formats/svg/options';
 import type { PicturePart, PictureScene } from '../../rpc/picture';
 

@@ -5,7 +5,7 @@
  * reads the follower's own clock or random number generator, so the replicas diverge without any fault. A row-based log
  * contains the value that the leader computed.
  */
-import { appended } from '../../base/persistent';
+import { appended } from '../../base/structures/persistent';
 import type { Finding, Invariant, Model, Monitor, ParamValues } from '../../kernel/api/model';
 import type { Context, Message, Operation, Process } from '../../kernel/api/process';
 import { DUPLICATE } from '../parts/calls';

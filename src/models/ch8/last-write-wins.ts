@@ -11,8 +11,8 @@
  * that it has seen, and concurrent writes are kept as siblings.
  */
 import type { PlainObject } from '../../base/plain';
-import { indexBy } from '../../base/list-index';
-import { appended } from '../../base/persistent';
+import { indexBy } from '../../base/structures/list-index';
+import { appended } from '../../base/structures/persistent';
 import type { Invariant, Model, NodeView, ParamValues, Setup } from '../../kernel/api/model';
 import type { Context, Message, Operation, Process } from '../../kernel/api/process';
 import type { Phrase, Show } from '../../kernel/api/show';

@@ -11,7 +11,7 @@
  * The model counts the requests that are lost between the crash of a server and its removal.
  */
 import type { PlainObject } from '../../base/plain';
-import { withoutEntry } from '../../base/persistent';
+import { withoutEntry } from '../../base/structures/persistent';
 import type { Invariant, Model, Monitor, NodeView, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Context, Message, Process, Timer } from '../../kernel/api/process';
 import type { Show } from '../../kernel/api/show';

@@ -9,7 +9,7 @@
  *
  * The offset is exact if both messages take equally long. Otherwise it is wrong by half of the difference.
  */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import type { Finding, Invariant, Model, Monitor, ParamValues } from '../../kernel/api/model';
 import type { Context, Message, Process, Timer } from '../../kernel/api/process';
 

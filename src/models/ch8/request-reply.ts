@@ -10,8 +10,8 @@
  * application carries it and stores it with the account, which makes duplicate suppression end-to-end (Saltzer, Reed
  * and Clark, "End-to-End Arguments in System Design", 1984, §3).
  */
-import { indexBy, sumBy } from '../../base/list-index';
-import { appended, withEntry, withoutEntry, withoutFirst } from '../../base/persistent';
+import { indexBy, sumBy } from '../../base/structures/list-index';
+import { appended, withEntry, withoutEntry, withoutFirst } from '../../base/structures/persistent';
 import type { Finding, Invariant, Model, Monitor, NodeView, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Context, Message, Operation, Process, Timer } from '../../kernel/api/process';
 import { answeredTwice } from '../parts/evidence';

@@ -8,7 +8,7 @@
  *
  * The backoff is the "full jitter" of Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015.
  */
-import { appended, withEntry, withoutEntry, withoutFirst } from '../../base/persistent';
+import { appended, withEntry, withoutEntry, withoutFirst } from '../../base/structures/persistent';
 import type { Finding, Invariant, Model, Monitor, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Context, Message, Process, Timer } from '../../kernel/api/process';
 import { DUPLICATE } from '../parts/calls';

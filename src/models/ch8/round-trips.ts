@@ -11,7 +11,7 @@
  * The queue is that of the kernel's links: FIFO, one message at a time, with tail drop when it is full (RFC 7567 §2).
  */
 import type { PlainObject } from '../../base/plain';
-import { withoutEntry } from '../../base/persistent';
+import { withoutEntry } from '../../base/structures/persistent';
 import type { Invariant, Model, Monitor, OperationView, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Message, Process, Timer } from '../../kernel/api/process';
 import type { EventDetails } from '../../kernel/event';

@@ -5,7 +5,7 @@
  * can detect a retry.
  */
 import type { Plain, PlainObject } from '../../base/plain';
-import { withEntry, withoutEntry } from '../../base/persistent';
+import { withEntry, withoutEntry } from '../../base/structures/persistent';
 import type { Context, MessageTypes, Timer } from '../../kernel/api/process';
 
 /** The reason for ignoring a message that has `isDuplicate`. */

@@ -2,8 +2,8 @@
  * A replicated log as plain data. Each replica stores a prefix of the log. Positions count from 1; 0 is the position
  * before the first entry.
  */
-import { indexBy } from '../../base/list-index';
-import { appended } from '../../base/persistent';
+import { indexBy } from '../../base/structures/list-index';
+import { appended } from '../../base/structures/persistent';
 
 /** Index of log entries by the id of the client operation that wrote them. */
 export const byWrite = indexBy((entry: { readonly write: number }) => entry.write);

@@ -1,5 +1,5 @@
 /** Detects lost data: operations that succeeded for a client, and whose entries are missing from a log. */
-import { startsWith } from '../../base/persistent';
+import { startsWith } from '../../base/structures/persistent';
 import type { Monitor, OperationView, WorldView } from '../../kernel/api/model';
 import { byWrite } from './log';
 

@@ -2,7 +2,7 @@
  * Checks two session guarantees: read-your-writes and monotonic reads. The version of a value is its position in the
  * leader's log. Each read is checked once, when it returns.
  */
-import { indexBy } from '../../base/list-index';
+import { indexBy } from '../../base/structures/list-index';
 import type { Monitor, OperationView, WorldView } from '../../kernel/api/model';
 import { byWrite, findLastPosition } from './log';
 

@@ -2,7 +2,7 @@
  * The user's progress through the bundled content: opened items, scenarios stepped through to the end, and answered
  * questions. It is only displayed; there are no reminders.
  */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Answered } from '../../rpc/messages';
 import { QUESTION_REVISIONS } from './contents';
 import type { GalleryScenario } from './gallery';

@@ -2,8 +2,8 @@
  * Restores Windows-1251 that was read as Windows-1252 and saved as UTF-8, as an edit by Faultline did up to version
  * 0.8.0. The file may also have correct text that was added later.
  */
-import { encodeUtf8 } from '../../base/utf8';
-import { decodeWindows, encodeWindows } from '../../base/windows-encodings';
+import { encodeUtf8 } from '../../base/files/utf8';
+import { decodeWindows, encodeWindows } from '../../base/files/windows-encodings';
 
 const NON_ASCII_RUNS = /[\u0080-\uFFFF]+/g;
 const GARBLED_WORD = /[À-ÿ]{3}|(?<![A-Za-zÀ-ÿ])[À-ÿ]{2}(?![A-Za-z])/;

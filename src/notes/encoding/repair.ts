@@ -5,8 +5,8 @@
  * A text therefore needs a match that correct text does not produce. Ambiguous matches then depend on their context.
  * ASCII characters never change, so line numbers stay valid.
  */
-import { encodeUtf8 } from '../../base/utf8';
-import { detectEncoding } from '../../base/windows-encodings';
+import { encodeUtf8 } from '../../base/files/utf8';
+import { detectEncoding } from '../../base/files/windows-encodings';
 import { CODE_PAGES } from './code-pages';
 import type { CodePage } from './code-pages';
 import { restoreCyrillic } from './cyrillic';

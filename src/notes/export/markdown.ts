@@ -1,5 +1,5 @@
 /** Renders annotated runs as Markdown: a document, or slides separated by `---` for Marp and compatible tools. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { markdownText } from '../markdown/markdown-text';
 import { blocksMarkdown } from './blocks';
 import { isSingleRunStudy } from './study';

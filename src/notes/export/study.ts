@@ -2,7 +2,7 @@
  * The data model of exported annotated runs: for each run, its diagrams, the user's notes with their locations, and
  * references to the chapter notes. markdown.ts renders it.
  */
-import { bylineOf } from '../../base/byline';
+import { bylineOf } from '../../base/wording/byline';
 import type { Block, PinnedNote } from '../../rpc/messages';
 import type { Trace } from '../../trace/trace';
 import { captionOf } from '../user/copied';

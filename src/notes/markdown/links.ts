@@ -2,7 +2,7 @@
  * Resolves the links in notes to a web page, another note, a bundled scenario or log, a puzzle, or the manual. All
  * other targets are rejected, so a link cannot escape the bundled content.
  */
-import { resolvePath } from '../../base/relative-path';
+import { resolvePath } from '../../base/files/relative-path';
 import type { Block, Inline } from '../../rpc/messages';
 
 export type LinkTarget =

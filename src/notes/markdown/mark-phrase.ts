@@ -1,5 +1,5 @@
 /** Marks the highlighted phrase of a note, whose source has no markup for it. */
-import { withoutInlineMarkup } from '../../base/inline-markup';
+import { withoutInlineMarkup } from '../../base/markdown/inline-markup';
 import type { Block, Inline } from '../../rpc/messages';
 import { inlineText } from './inline';
 

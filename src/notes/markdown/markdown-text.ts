@@ -1,5 +1,5 @@
 /** Escaping of text and link targets for generated Markdown. */
-import { oneLine } from '../../base/text';
+import { oneLine } from '../../base/wording/text';
 
 /** Escapes Markdown and HTML syntax, and puts the text on one line. */
 export function markdownText(text: string): string {

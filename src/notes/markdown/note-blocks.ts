@@ -1,5 +1,5 @@
 /** Converts the Markdown of a note into blocks or into plain text. */
-import { withByline } from '../../base/byline';
+import { withByline } from '../../base/wording/byline';
 import type { Block, PinnedNote } from '../../rpc/messages';
 import { inlineText } from './inline';
 import { isSafeHref } from './links';

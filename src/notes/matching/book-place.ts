@@ -5,7 +5,7 @@
  */
 import { EDITIONS } from '../../base/edition';
 import type { Edition } from '../../base/edition';
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { chapterNumbered } from './book-chapters';
 import { readChapterTitle, titlesInPath } from './chapter-titles';
 import type { ChapterTitle } from './chapter-titles';

@@ -2,7 +2,7 @@
  * Finds the place where a text makes the key points of a scenario. Such a text outranks one with only a name: a section
  * on failover may not mention lost writes, and “read from the same replica” describes a sticky session without its term.
  */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import type { GalleryScenario } from '../course/gallery';
 import matching from '../course/generated/matching.json';
 import { foldedText } from './name-filter';

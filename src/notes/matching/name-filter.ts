@@ -2,7 +2,7 @@
  * Rejects most of the text that cannot contain one of some names, by substrings alone. The matcher is too slow for all lines of
  * all study notes.
  */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import type { Name } from './names';
 import { synonymsOf } from './tokens';
 

@@ -1,5 +1,5 @@
 /** The index of the names by which a line can refer to scenarios and puzzles. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { chaptersOf } from '../course/chapters';
 import type { Gallery, GalleryScenario } from '../course/gallery';
 import { createSuccessorOrder } from '../course/successors';

@@ -2,7 +2,7 @@
  * Finds a name in a line. In a sentence, it must occur word for word, apart from articles and auxiliary verbs. In a
  * subject of the line, its words may also have another order, a small gap or a typo, and the context may supply one.
  */
-import { editDistance } from '../../base/suggest';
+import { editDistance } from '../../base/wording/suggest';
 import { isSameWord } from './names';
 import type { Name, NameIndex } from './names';
 import { stemOf } from './tokens';

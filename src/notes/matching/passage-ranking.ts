@@ -1,5 +1,5 @@
 /** Selects and orders the passages that are about a scenario, for the *Chapter* tab and for lessons. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import type { Gallery, GalleryScenario } from '../course/gallery';
 import { pathOf } from '../course/paths';
 import { pathFoldersOf, topicFoldersOf } from './book-chapters';

@@ -1,5 +1,5 @@
 /** Counts the distinctive words that a text shares with a scenario: those that few other scenarios use. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import type { Gallery, GalleryScenario } from '../course/gallery';
 import { isStopWord } from '../search/words';
 import { foldedText } from './name-filter';

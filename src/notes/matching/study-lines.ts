@@ -1,7 +1,7 @@
 /** Reads the lines of a user's study notes: which of them may name a topic, and under which headings and bullets. */
-import { fencedLineFlags, mayHaveFence } from '../../base/code-fences';
+import { fencedLineFlags, mayHaveFence } from '../../base/markdown/code-fences';
 import type { Edition } from '../../base/edition';
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { withoutFigures } from '../book/numbers';
 import { UNKNOWN_PLACE, placeOfFile, placeOfHeading } from './book-place';
 import type { BookPlace } from './book-place';

@@ -1,6 +1,6 @@
 /** Finds the passages of study notes, each with the topics that it names. */
 import type { Edition } from '../../base/edition';
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import type { Gallery, GalleryScenario } from '../course/gallery';
 import { descriptionIn } from './description';
 import type { Figure } from './figures';

@@ -1,5 +1,5 @@
 /** Splits a line or a name into words with their positions, and finds what the line is about. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { isStopWord, stem } from '../search/words';
 
 export interface Token {

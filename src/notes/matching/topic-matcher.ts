@@ -10,7 +10,7 @@
  * 5. Two topics of a line can mean a third one (topic-pairs.ts), which then comes first.
  * 6. A lesson that the line names and explains (key-points.ts) beats an incomplete name, and one in a condition.
  */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import type { Gallery, GalleryScenario } from '../course/gallery';
 import { pathOf } from '../course/paths';
 import { pathFoldersOf, topicFoldersOf } from './book-chapters';

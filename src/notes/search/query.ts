@@ -1,5 +1,5 @@
 /** Interprets a query against the words of an index: corrects typos, splits and joins words, and completes the last. */
-import { editDistance } from '../../base/suggest';
+import { editDistance } from '../../base/wording/suggest';
 import { isStopWord, keywordsOf, splitWords, stem } from './words';
 
 /** One word of a query, as the stems that it may stand for. */

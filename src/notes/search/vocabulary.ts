@@ -1,5 +1,5 @@
 /** Reduces questions and bundled texts to common stems, so that “the master dies” finds “the leader crashes”. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { keywordsOf, stem } from './words';
 
 /** Words that say nothing about the subject of a question. */

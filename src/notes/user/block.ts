@@ -20,7 +20,7 @@ import { createReport } from '../../scenario/parse/report';
 import type { Report } from '../../scenario/parse/report';
 import type { Problem } from '../../base/problem';
 import { parseDestination } from '../../trace/find/go-to';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import type { Trace } from '../../trace/trace';
 import { entryAt, readYaml } from '../../scenario/parse/yaml-tree';
 import type { MapTree } from '../../scenario/parse/yaml-tree';

@@ -6,8 +6,8 @@
  *     - ```js     CommonMark opens a block in the list item. The legacy rule reads text.
  *       ```       CommonMark closes the block. The legacy rule opens one, which would hide the next note.
  */
-import { fencedBlocks, mayHaveFence } from '../../base/code-fences';
-import type { FencedBlock } from '../../base/code-fences';
+import { fencedBlocks, mayHaveFence } from '../../base/markdown/code-fences';
+import type { FencedBlock } from '../../base/markdown/code-fences';
 
 /** A line that looks like the start of a note, and may be one although it is not read as one. */
 export interface DoubtfulLine {

@@ -4,7 +4,7 @@
  */
 import { explainedOf } from '../../trace/span-report/explained';
 import { shownEventCaption } from '../../trace/story/shown-caption';
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import type { Trace } from '../../trace/trace';
 import { ruleFor } from './event-rule';
 import { linkPath, markdownText } from '../markdown/markdown-text';

@@ -1,5 +1,5 @@
 /** Finds the disk's spelling of a path. Windows and macOS open a file by other spellings too, but addresses are compared. */
-import { foldedPath } from '../../base/file-names';
+import { foldedPath } from '../../base/files/file-names';
 import { entryNames } from './notes-search';
 import type { Disk } from './notes-search';
 

@@ -2,7 +2,7 @@
  * Adds, changes and removes the notes of a notes file. Each change is a single edit of the affected part. A file that
  * is not parsed completely is never edited.
  */
-import { mayHaveFence } from '../../base/code-fences';
+import { mayHaveFence } from '../../base/markdown/code-fences';
 import type { TextEdit } from '../../scenario/edit/text-edit';
 import { markdownText } from '../markdown/markdown-text';
 import { formatAuthorLine, isAuthorRow, joinedAuthorLineAt, parseAuthorLine } from './author-line';

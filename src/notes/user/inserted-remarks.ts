@@ -1,6 +1,6 @@
 /** Reads the remarks that were inserted into study notes, and relates them to the notes from which they were copied. */
 import type { Token } from 'markdown-it';
-import { truncatedLine } from '../../base/text';
+import { truncatedLine } from '../../base/wording/text';
 import { isInsertedQuoteAt, remarkQuote } from '../markdown/inserted-quotes';
 import { parseMarkdown } from '../markdown/markdown';
 import { END_MARKER, REMARK_LOCATION } from '../markdown/quote-labels';

@@ -1,5 +1,5 @@
 /** Finds the Markdown links to runs and inserted pictures, with their offsets. Links in fenced code are ignored. */
-import { fencedBlocks } from '../../base/code-fences';
+import { fencedBlocks } from '../../base/markdown/code-fences';
 import { lineStarts } from '../../scenario/parse/lines';
 import { parseRunLocation } from './location';
 import { PICTURE_SUFFIX, picturePath } from './picture-path';

@@ -11,12 +11,12 @@
  * A value that is not a single plain word is written as JSON in backticks. `at` and `until` are rules, so a heading
  * keeps its meaning after a rerun.
  */
-import { ORDINAL_WORDS, ordinal } from '../../base/count';
+import { ORDINAL_WORDS, ordinal } from '../../base/wording/count';
 import { FIND_BY } from '../../trace/kinds';
 import { EVENT_KINDS } from '../../trace/trace';
 import type { EventKind, Plain } from '../../trace/trace';
 import type { EventRule } from '../../trace/match';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 
 /** The target of a note: the whole run (no fields), a lane, an event, or the events from `at` to `until`. */
 export interface NoteLocation {

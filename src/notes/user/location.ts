@@ -16,7 +16,7 @@ import { durationLiteral, parseDuration } from '../../scenario/schema/units';
 import { parseDestination } from '../../trace/find/go-to';
 import { find } from '../../trace/match';
 import type { EventRule } from '../../trace/match';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import { EVENT_KINDS } from '../../trace/trace';
 import type { EventKind, Trace } from '../../trace/trace';
 import { TEXT_RULE_FIELDS } from './location-heading';

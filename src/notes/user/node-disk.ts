@@ -1,5 +1,5 @@
 /** The disk of the notes search on Node. The caller passes `node:fs/promises`, because the core also runs in browsers. */
-import { isAppleDouble } from '../../base/file-names';
+import { isAppleDouble } from '../../base/files/file-names';
 import type { Disk, DiskEntry } from './notes-search';
 
 interface Kind {

@@ -1,7 +1,7 @@
 /** The names of notes files: `RUN.AUTHOR.notes.md`, or `RUN.notes.md` for notes without an author. */
-import { foldedPath, isAppleDouble, portableName } from '../../base/file-names';
-import { baseName } from '../../base/relative-path';
-import { encodeUtf8 } from '../../base/utf8';
+import { foldedPath, isAppleDouble, portableName } from '../../base/files/file-names';
+import { baseName } from '../../base/files/relative-path';
+import { encodeUtf8 } from '../../base/files/utf8';
 import { runName } from './run-name';
 
 export const MARKDOWN_FILE = /\.(?:md|markdown)$/i;

@@ -9,12 +9,12 @@
  * Names are compared in composed form (NFC), because archives and macOS can decompose a letter such as “й”.
  * A name in another case matches if no file has the exact name, because Windows and macOS open such a link.
  */
-import { addTo } from '../../base/collections';
-import { foldedPath } from '../../base/file-names';
-import { memoize } from '../../base/memoize';
-import { findMoved, foundText, notFoundText } from '../../base/moved-file';
-import type { Move, Namesake } from '../../base/moved-file';
-import { baseName } from '../../base/relative-path';
+import { addTo } from '../../base/structures/collections';
+import { foldedPath } from '../../base/files/file-names';
+import { memoize } from '../../base/structures/memoize';
+import { findMoved, foundText, notFoundText } from '../../base/files/moved-file';
+import type { Move, Namesake } from '../../base/files/moved-file';
+import { baseName } from '../../base/files/relative-path';
 import { NOTES_EXTENSION, comparableName } from './notes-name';
 import { BUNDLED_PREFIX } from './notes-title';
 import { folderOf, runName } from './run-name';

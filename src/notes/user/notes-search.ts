@@ -5,8 +5,8 @@
  *
  * Addresses are those of notes-owner.ts. A folder ends with a slash.
  */
-import { baseName } from '../../base/relative-path';
-import { decodeUtf8 } from '../../base/utf8';
+import { baseName } from '../../base/files/relative-path';
+import { decodeUtf8 } from '../../base/files/utf8';
 import { folderOf } from './run-name';
 
 export interface DiskEntry {

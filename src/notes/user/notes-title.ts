@@ -2,7 +2,7 @@
  * The title of a notes file, which links to its run. A bundled scenario has no address outside VS Code, so the title
  * names it in a comment instead.
  */
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 import { linkPath, markdownText, unescapedText } from '../markdown/markdown-text';
 import { tryDecode } from './run-link';
 import { runName } from './run-name';

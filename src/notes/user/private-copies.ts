@@ -1,5 +1,5 @@
 /** Finds the remarks in study notes that were copied from notes that are now private. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { mayShareAuthor, quotedCaption, wordsOfNote } from './inserted-remarks';
 import type { InsertedRemark } from './inserted-remarks';
 import type { ReaderNote } from './notes-file';

@@ -1,5 +1,5 @@
 /** The reader's notes as a section of a copied report. */
-import { bylineOf } from '../../base/byline';
+import { bylineOf } from '../../base/wording/byline';
 import type { PinnedNote } from '../../rpc/messages';
 import type { Trace } from '../../trace/trace';
 import { markdownText } from '../markdown/markdown-text';

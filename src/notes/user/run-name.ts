@@ -1,4 +1,4 @@
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 
 /** Returns the name of a run, without folder or extension: `ch8/reply-lost.scenario.yaml` → `reply-lost`. */
 export function runName(path: string): string {

@@ -7,11 +7,11 @@
  *
  * Addresses are those of notes-owner.ts. No scenario is validated or run, so an invalid variant keeps its original.
  */
-import { addTo } from '../../base/collections';
-import { foldedPath } from '../../base/file-names';
-import { findMoved, notFoundText } from '../../base/moved-file';
-import type { Move } from '../../base/moved-file';
-import { baseName } from '../../base/relative-path';
+import { addTo } from '../../base/structures/collections';
+import { foldedPath } from '../../base/files/file-names';
+import { findMoved, notFoundText } from '../../base/files/moved-file';
+import type { Move } from '../../base/files/moved-file';
+import { baseName } from '../../base/files/relative-path';
 import { isBaseName, withExtension } from '../../scenario/parse/base-path';
 import { pathFrom } from '../../scenario/parse/extend';
 import { SILENT } from '../../scenario/parse/report';

@@ -1,5 +1,5 @@
 /** Small pieces of markup. Their arguments are plain text. */
-import { inlineSpans } from '../../base/inline-markup';
+import { inlineSpans } from '../../base/markdown/inline-markup';
 import { htmlText } from '../../notes/markdown/html-text';
 import type { Html } from '../deck';
 

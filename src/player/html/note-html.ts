@@ -1,7 +1,7 @@
 /** Converts a pinned note to a note of the player. A note with an author is a card, as in the editor. */
-import { bylineOf } from '../../base/byline';
-import { isLinkNote } from '../../base/link-note';
-import { locationRemark } from '../../base/note-location';
+import { bylineOf } from '../../base/wording/byline';
+import { isLinkNote } from '../../base/wording/link-note';
+import { locationRemark } from '../../base/wording/note-location';
 import { htmlText } from '../../notes/markdown/html-text';
 import type { PinnedNote } from '../../rpc/messages';
 import { blocksHtml } from './blocks-html';

@@ -1,5 +1,5 @@
 /** Plans the added diagrams of a whole deck, so that each scenario appears once, even in a folder of study notes. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { namesakeOf } from '../../notes/course/namesake';
 import { currentIdOf } from '../../notes/course/successors';
 import { addedDiagrams } from './added-diagrams';

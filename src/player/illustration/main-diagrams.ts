@@ -1,5 +1,5 @@
 /** Selects the added diagrams of a chapter that fit one meeting. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { CONTENTS } from '../../notes/course/contents';
 import type { GalleryScenario } from '../../notes/course/gallery';
 import { pathFoldersOf } from '../../notes/matching/book-chapters';

@@ -1,5 +1,5 @@
 /** Quotes a passage of study notes as the first note of a diagram. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import type { Gallery } from '../../notes/course/gallery';
 import { namesakeOf } from '../../notes/course/namesake';
 import { htmlText } from '../../notes/markdown/html-text';

@@ -1,5 +1,5 @@
 /** Reads a Markdown document of a deck, with the line at which each of its blocks is. */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import { damageNotice, repairText } from '../../notes/encoding/repair';
 import { containsLine, notesChapters, partsOfChapter } from '../../notes/matching/notes-chapters';
 import { withBlankFrontMatter } from '../../notes/matching/study-blocks';

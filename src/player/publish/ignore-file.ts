@@ -1,7 +1,7 @@
 /** The patterns of one ignore file. */
 import ignore from 'ignore';
 import type { Ignore } from 'ignore';
-import { encodeUtf8 } from '../../base/utf8';
+import { encodeUtf8 } from '../../base/files/utf8';
 
 const PRIVATE_USE_START = 0xe000;
 

@@ -2,8 +2,8 @@
  * Git's ignore rules below a published folder. `git check-ignore` cannot replace this: the web host has no Git, and Git
  * applies no rule inside a folder that it ignores as a whole. Addresses are those of notes-search.ts.
  */
-import { memoize } from '../../base/memoize';
-import { baseName } from '../../base/relative-path';
+import { memoize } from '../../base/structures/memoize';
+import { baseName } from '../../base/files/relative-path';
 import { decodeFileText } from '../../formats/io/normalize';
 import type { Disk } from '../../notes/user/notes-search';
 import { folderOf } from '../../notes/user/run-name';

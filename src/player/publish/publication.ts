@@ -1,5 +1,5 @@
 /** Applies the publish rule during one export, and reports what the export includes and omits. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { withoutCopies } from '../../notes/user/identical-notes';
 import type { ReaderNote } from '../../notes/user/notes-file';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';

@@ -2,7 +2,7 @@
  * The rule of every export: a file is published only if the user named it, or if it is inside a named folder or the
  * workspace and Git does not ignore it. A symbolic link and its target must both pass.
  */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
 import { createIgnoreRules } from './ignore-rules';
 import type { PublishHost } from './ignore-rules';

@@ -1,5 +1,5 @@
 /** Gives a Mermaid or PlantUML diagram the steps and captions that it has in the editor: one per message or note. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { SteppedPicture } from '../../formats/svg/steps';
 import { authoredLinesOf, branchesOf, lineIndexOf } from '../../trace/authored';
 import type { AuthoredBranch } from '../../trace/authored';

@@ -1,5 +1,5 @@
 /** Converts a trace to the data from which the player draws it. */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import { writeJsonl } from '../../formats/jsonl/write';
 import { MAX_SVG_EVENTS } from '../../formats/svg/options';
 import { sentenceOf, effectOrderOf, panelsOf, recoveriesOf } from '../../trace/lesson';

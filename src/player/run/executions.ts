@@ -1,5 +1,5 @@
 /** A space-time diagram cannot show alternatives, so each execution of a sequence diagram gets its own page. */
-import { countText, grouped } from '../../base/count';
+import { countText, grouped } from '../../base/wording/count';
 import { parseLocationHeading } from '../../notes/user/location-heading';
 import type { PinnedNote } from '../../rpc/messages';
 import { diagramOriginOf, sameEventIn } from '../../trace/authored-diagram';

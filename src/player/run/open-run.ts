@@ -1,5 +1,5 @@
 /** Reads an embedded run, and lays it out for a screen. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { runToEnd } from '../../base/job';
 import { shownSentence } from '../../diagram/content/sentence';
 import { createJsonlReader } from '../../formats/jsonl/read';

@@ -1,5 +1,5 @@
 /** Applies a change to a scenario and runs it, within a budget of events. It loads no code of a user. */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import { runToEnd } from '../../base/job';
 import { MODELS } from '../../models/registry';
 import { openDraft } from '../../scenario/edit/draft';

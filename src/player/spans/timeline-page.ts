@@ -1,5 +1,5 @@
 /** Builds the page of a span trace: its timeline or tree, then a step for each finding and each large row of the time table. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { fitNames } from '../../diagram/content/short-names';
 import { fitsIn, textWidthPx } from '../../diagram/layout/labels';
 import { lanesOfPart } from '../../diagram/structure/part';
@@ -12,7 +12,7 @@ import { opensCompressed, timeScaleOf } from '../../diagram/timeline/time-scale'
 import { buildTimeline, criticalPathLegend, omittedText, overlapText } from '../../diagram/timeline/timeline';
 import type { Timeline } from '../../diagram/timeline/timeline';
 import { prefersTree } from '../../diagram/tree/default-view';
-import { formatDuration } from '../../base/duration';
+import { formatDuration } from '../../base/wording/duration';
 import type { Explanation } from '../../trace/span-report/explanation';
 import { reportLines } from '../../trace/span-report/report';
 import { findingSelection, rowSelection } from '../../trace/span-report/selection';

@@ -1,5 +1,5 @@
 /** Selects the files of a deck from its inputs, which may be folders with subfolders. */
-import { baseName } from '../../base/relative-path';
+import { baseName } from '../../base/files/relative-path';
 import { TEXT_FILE } from '../../notes/matching/plain-text';
 import { hasCopyName } from '../../notes/user/identical-notes';
 import { folderOf, runName } from '../../notes/user/run-name';

@@ -1,6 +1,6 @@
 /** Adds the annotated variants of the workspace to the files of a deck, each after its original. */
-import { addTo } from '../../base/collections';
-import { memoize } from '../../base/memoize';
+import { addTo } from '../../base/structures/collections';
+import { memoize } from '../../base/structures/memoize';
 import type { Gallery } from '../../notes/course/gallery';
 import { isOnPath } from '../../notes/course/paths';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';

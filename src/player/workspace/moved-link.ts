@@ -1,7 +1,7 @@
 /** Resolves a document's link to a run, which may have moved. Only published scenarios are candidates. */
-import { foldedPath } from '../../base/file-names';
-import { findMoved, foundText, notFoundText } from '../../base/moved-file';
-import { baseName } from '../../base/relative-path';
+import { foldedPath } from '../../base/files/file-names';
+import { findMoved, foundText, notFoundText } from '../../base/files/moved-file';
+import { baseName } from '../../base/files/relative-path';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
 import type { PageList } from '../page-list';
 import { PageError } from '../run/embed-run';

@@ -1,5 +1,5 @@
 /** Gives a run its chapter, for *My Notes*, the marks in *Chapters*, *Present* and the exports. */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { MODELS } from '../../models/registry';
 import type { Gallery } from '../../notes/course/gallery';
 import { pathFoldersOf } from '../../notes/matching/book-chapters';

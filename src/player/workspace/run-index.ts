@@ -1,8 +1,8 @@
 /** The runs of a workspace with their originals, chapters and numbers of notes. Keys are those of `Workspace`. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Edition } from '../../base/edition';
-import { memoize } from '../../base/memoize';
-import { baseName } from '../../base/relative-path';
+import { memoize } from '../../base/structures/memoize';
+import { baseName } from '../../base/files/relative-path';
 import { CHAPTERS, chapterName } from '../../notes/course/chapters';
 import type { Gallery } from '../../notes/course/gallery';
 import { withoutCopies } from '../../notes/user/identical-notes';

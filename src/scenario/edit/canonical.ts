@@ -1,5 +1,5 @@
 /** Gives equal what-ifs an equal value, whichever gestures made them and in whichever order. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { canonicalText } from '../../base/plain';
 import type { Plain } from '../../base/plain';
 import { resolve } from '../parse/resolve';

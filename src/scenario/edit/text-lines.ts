@@ -2,7 +2,7 @@
  * Line-based helpers for a text offset. They inspect only nearby text, so editing a long file costs no more than
  * parsing it.
  */
-import { isLineBreak } from '../../base/text';
+import { isLineBreak } from '../../base/wording/text';
 import type { Tree } from '../parse/yaml-tree';
 
 export function lineStart(text: string, offset: number): number {

@@ -1,5 +1,5 @@
 /** Hover documentation for the key or value under the pointer. */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import type { Span } from '../scenario';
 import { parseDuration } from '../schema/units';
 import type { ShapeData } from '../schema/shape';

@@ -1,5 +1,5 @@
 /** Scalars of the error-tolerant YAML parser (loose-tree.ts): plain, quoted, literal and folded. */
-import { isLineBreak } from '../../base/text';
+import { isLineBreak } from '../../base/wording/text';
 import type { Span } from '../scenario';
 import type { ScalarTree } from '../parse/yaml-tree';
 import { isSpace, type LooseScanner } from './loose-scanner';

@@ -1,5 +1,5 @@
 /** Position tracking and lookahead for the error-tolerant YAML parser (loose-tree.ts). */
-import { isLineBreak } from '../../base/text';
+import { isLineBreak } from '../../base/wording/text';
 
 /** A saved scanner position, for backtracking. */
 export interface ScannerMark {

@@ -1,5 +1,5 @@
 /** Runs a scenario under other faults, and reduces each run to the few arrows and marks of a small diagram. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import type { WorldSpec } from '../../kernel/api/spec';
 import { KIND } from '../../kernel/event';
 import type { EventDetails } from '../../kernel/event';

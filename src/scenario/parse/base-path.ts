@@ -1,7 +1,7 @@
 /** Resolves the value of `extend` to a file of the user or, failing that, to a bundled scenario. */
-import { findMoved } from '../../base/moved-file';
-import type { Move } from '../../base/moved-file';
-import { baseName, resolvePath } from '../../base/relative-path';
+import { findMoved } from '../../base/files/moved-file';
+import type { Move } from '../../base/files/moved-file';
+import { baseName, resolvePath } from '../../base/files/relative-path';
 
 const EXTENSION = '.scenario.yaml';
 /** The prefix of a bundled scenario's path in `Files`. A path in `extend` has no colon, so the two cannot collide. */

@@ -1,8 +1,8 @@
 /** Resolves `controls`: finds the value that each one sets, and checks its range against the type of that value. */
 import type { Control, ControlValue } from '../../base/control';
-import { nearest } from '../../base/suggest';
-import { oneLine } from '../../base/text';
-import { formatTime } from '../../base/time';
+import { nearest } from '../../base/wording/suggest';
+import { oneLine } from '../../base/wording/text';
+import { formatTime } from '../../base/wording/time';
 import type { WorldSpec } from '../../kernel/api/spec';
 import { shapeAt, valueAtPath } from '../edit/written';
 import type { ScenarioValue } from '../schema/scenario';

@@ -9,9 +9,9 @@
  * identifies its file, and other code need not know that there are several.
  */
 import type { ProtocolLoader } from '../../kernel/api/user-code';
-import { candidatesText, foundText, notFoundText } from '../../base/moved-file';
-import { baseName, resolvePath } from '../../base/relative-path';
-import { nearest } from '../../base/suggest';
+import { candidatesText, foundText, notFoundText } from '../../base/files/moved-file';
+import { baseName, resolvePath } from '../../base/files/relative-path';
+import { nearest } from '../../base/wording/suggest';
 import { basePaths, bundledIdOf, isBaseName, movedBase, withoutExtension } from './base-path';
 import { SILENT } from './report';
 import type { Report } from './report';

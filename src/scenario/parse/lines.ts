@@ -1,4 +1,4 @@
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 
 /** Converts offsets to lines and columns. As in an editor, a line ends at LF, CRLF or a lone CR. */
 export interface Position {

@@ -1,5 +1,5 @@
 /** Resolves the nodes of a scenario: those that it names or counts, and the model's defaults for the other roles. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { MAX_NODES } from '../../kernel/api/spec';
 import type { Model, RoleSpec } from '../../kernel/api/model';
 import { ownServicesSuffix } from './messages';

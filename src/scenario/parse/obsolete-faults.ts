@@ -2,7 +2,7 @@
  * Skips the faults of a saved test that name a message or a node which the code no longer has. The test still has its
  * search in `foundBy`. In any other scenario, an unknown name is an error.
  */
-import { oneLine } from '../../base/text';
+import { oneLine } from '../../base/wording/text';
 import type { Span } from '../scenario';
 import { faults as faultsShape } from '../schema/faults';
 import type { Scope } from '../schema/scope';

@@ -17,7 +17,7 @@ import { resolve } from './resolve';
 import type { ParsedScenario, Scenario, Span } from '../scenario';
 import type { Scope } from '../schema/scope';
 import type { Shape } from '../schema/shape';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import { entryAt, readYaml, valueAt } from './yaml-tree';
 import type { MapTree, Tree } from './yaml-tree';
 import { inheritControls, resolveControls } from './controls';

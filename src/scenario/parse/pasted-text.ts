@@ -1,5 +1,5 @@
 /** Detects damage by other programs: merge conflict markers, and list hyphens that a word processor replaced. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { YamlMistake } from './yaml-mistakes';
 
 const CONFLICT_MARKER = /^(?:<{7}|\|{7}|={7}|>{7})(?: .*)?$/m;

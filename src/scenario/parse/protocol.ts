@@ -1,7 +1,7 @@
 /** Resolves `model: ./protocol.ts` and `answer: ./answer.ts`, which name user-written code. */
 import type { Model } from '../../kernel/api/model';
 import type { CodeProblem } from '../../kernel/api/user-code';
-import { resolvePath, unresolvedText } from '../../base/relative-path';
+import { resolvePath, unresolvedText } from '../../base/files/relative-path';
 import type { Span } from '../scenario';
 import { isCodePath } from './extend';
 import type { Files } from './extend';

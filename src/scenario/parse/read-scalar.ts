@@ -1,5 +1,5 @@
 /** Parses scalar values: strings, numbers, durations, choices and names. */
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import { NAME_KIND_LABELS, namesOf } from '../schema/scope';
 import type { KeyKind } from '../schema/scope';
 import type { NumberData, ShapeData, UnitData } from '../schema/shape';

@@ -4,7 +4,7 @@
  * Parsing continues after an error: every problem is reported, and invalid parts are omitted from the value.
  */
 import type { Plain } from '../../base/plain';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import { siblingLookup, dependentShape } from '../schema/dependent';
 import { MAX_PROBLEMS } from '../schema/limits';
 import { readBoolean, readChoice, readName, readNumber, readText, readUnit, unknownName } from './read-scalar';

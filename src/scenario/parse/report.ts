@@ -5,7 +5,7 @@ import { includedAt, rangeIn } from './locations';
 import type { TextRange } from './locations';
 import type { Included, Span } from '../scenario';
 import type { Problem } from '../../base/problem';
-import { oneLine } from '../../base/text';
+import { oneLine } from '../../base/wording/text';
 
 export interface Report {
   error(code: string, span: Span, message: string, suggestion?: string): void;

@@ -15,7 +15,7 @@ import type {
   WorldSpec,
 } from '../../kernel/api/spec';
 import type { EventRule } from '../../trace/match';
-import { oneLine } from '../../base/text';
+import { oneLine } from '../../base/wording/text';
 import { objectFor } from '../../check/specification';
 import { FAULT_KINDS } from '../schema/faults';
 import type { FaultValue } from '../schema/faults';

@@ -1,5 +1,5 @@
 /** Describes when and how a longer run resolves the violations at the end of a run. */
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import type { WorldSpec } from '../../kernel/api/spec';
 import { MAX_CONTINUED_EVENTS, runLonger } from '../../kernel/longer-run';
 import { captionSourceOf, mainClause } from '../../trace/labels/caption';

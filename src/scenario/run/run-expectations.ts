@@ -1,7 +1,7 @@
 /**
  * Expectations over many runs: the rate of an outcome, or a bound on a statistic. A single run leaves them undecided.
  */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import type { Quantiles } from './quantiles';
 import type { OverRuns } from '../scenario';
 import { durationLiteral } from '../schema/units';

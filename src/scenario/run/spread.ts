@@ -1,5 +1,5 @@
 /** Runs the seeds of a `spread` figure in slices, and bins the statistic of each variant on one axis. */
-import { groupedCountText } from '../../base/count';
+import { groupedCountText } from '../../base/wording/count';
 import type { WorldSpec } from '../../kernel/api/spec';
 import { ln } from '../../kernel/exact-math';
 import { worldView } from '../../kernel/world';

@@ -1,6 +1,6 @@
 /** The schema of `highlight`, with which a note or a verdict names its subject in the picture. */
 import { MAX_NODES } from '../../kernel/api/spec';
-import { withoutInlineMarkup } from '../../base/inline-markup';
+import { withoutInlineMarkup } from '../../base/markdown/inline-markup';
 import { valueAt } from '../parse/yaml-tree';
 import { MAX_FRAMES, MAX_VERDICT_CHARS } from './limits';
 import { eventRule } from './rules';

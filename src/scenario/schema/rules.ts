@@ -7,7 +7,7 @@ import { EVENT_KINDS, LOSE_REASONS } from '../../kernel/event';
 import type { EventDetails, EventKind } from '../../kernel/event';
 import { MAX_NODES } from '../../kernel/api/spec';
 import type { EventRule } from '../../trace/match';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import type { Scope } from './scope';
 import { boolean, choice, integer, name, optional, plain, plainObject, record, required, text } from './shape';
 import type { CheckContext, RecordOf } from './shape';

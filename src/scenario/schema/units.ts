@@ -4,7 +4,7 @@
  * Virtual time is in integer microseconds. A duration such as `1.5us` is rejected instead of rounded, so that the run
  * does exactly what the file says.
  */
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 
 /** Microseconds per unit, smallest first. */
 export const UNITS: { readonly [unit: string]: number } = {

@@ -1,7 +1,7 @@
 /** The schema of `vary`, which runs a scenario once per value of one or two axes and tabulates the results. */
 import type { Plain } from '../../base/plain';
 import { EVENT_KINDS } from '../../kernel/event';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import { anyTime } from './network';
 import { choice, list, name, optional, plain, record, required, specShape } from './shape';
 import type { CheckContext, ValueOf } from './shape';

@@ -1,5 +1,5 @@
 /** Expectations over the runs of a `vary` table. A single run leaves them undecided. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { RunsVerdict } from '../run/run-expectations';
 import type { OverTable } from '../scenario';
 import type { VaryCell, VaryTable } from './table';

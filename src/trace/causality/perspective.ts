@@ -7,9 +7,9 @@
  */
 import type { EventDetails } from '../../kernel/event';
 import { bodyOf, bodyText, callText, clockText, detailAs, diskText, nameText, settingText } from '../labels/transcript';
-import { formatTime } from '../../base/time';
-import { oneLine, plainText } from '../../base/text';
-import { alignSequences } from '../../base/sequences';
+import { formatTime } from '../../base/wording/time';
+import { oneLine, plainText } from '../../base/wording/text';
+import { alignSequences } from '../../base/structures/sequences';
 import { kindOf } from '../trace';
 import type { Trace } from '../trace';
 

@@ -6,7 +6,7 @@
  *
  * Takes one pass and four bytes per event.
  */
-import { grown } from '../../base/collections';
+import { grown } from '../../base/structures/collections';
 import type { Columns } from '../../kernel/log';
 import { isProcessEvent } from '../causality';
 import { causeOf, otherCauseOf, columnArraysOf } from './order';

@@ -1,5 +1,5 @@
 /** Describes the skew between two clocks at one moment. */
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 
 export interface ClockAt {
   readonly name: string;

@@ -8,8 +8,8 @@
  * Kshemkalyani (1992). A trace in which every node learns of tens of thousands of others still has too many steps.
  * Processing then stops at a limit, and `vectorAt` computes single vectors by scanning backward.
  */
-import { firstWhere } from '../../base/binary-search';
-import { grown } from '../../base/collections';
+import { firstWhere } from '../../base/structures/binary-search';
+import { grown } from '../../base/structures/collections';
 import type { Columns } from '../../kernel/log';
 import { isProcessEvent } from '../causality';
 import { causeOf, otherCauseOf, columnArraysOf } from './order';

@@ -7,7 +7,7 @@
  * clock is assumed not to drift, and before the first it has the offset of the first. A node without any data shows the
  * trace's own time and is not `known`.
  */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { createClock, jumpClock, setDrift, wallUs } from '../../kernel/clock';
 import type { Clock } from '../../kernel/clock';
 import type { EventDetails } from '../../kernel/event';

@@ -1,5 +1,5 @@
 /** What the logs of a cluster show: who led when, and the findings. It is attached to the trace of these logs. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Trace, TraceHeader } from '../trace';
 
 /** The id of the format whose traces have a report. */

@@ -6,7 +6,7 @@
  * first differing row therefore has no difference among its causes. Any other difference may result from it, but not
  * the reverse.
  */
-import { grouped } from '../../base/count';
+import { grouped } from '../../base/wording/count';
 import type { Trace } from '../trace';
 import { sameContent } from './content';
 import type { EqualityCache } from './content';

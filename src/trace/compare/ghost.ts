@@ -2,7 +2,7 @@
  * The ghost of the previous run in the current one: which events are new or changed, and which were removed, in a form
  * small enough to send to a view. It is derived from a comparison with the older run on the left.
  */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { KIND } from '../trace';
 import type { Trace } from '../trace';
 import { CHANGE, isShifted } from './compare';

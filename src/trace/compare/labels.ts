@@ -1,8 +1,8 @@
 /** Describes a comparison in text: a single row, or the first difference with its cause. */
 import { KIND } from '../../kernel/event';
 import { eventCaption } from '../labels/caption';
-import { formatTime } from '../../base/time';
-import { oneLine, plainText } from '../../base/text';
+import { formatTime } from '../../base/wording/time';
+import { oneLine, plainText } from '../../base/wording/text';
 import { nodeOf } from '../trace';
 import type { Trace } from '../trace';
 import { causeRow, changeOf } from './compare';

@@ -9,7 +9,7 @@
 import { isProcessEvent } from '../causality';
 import { labelOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
-import { createHeap } from '../../base/heap';
+import { createHeap } from '../../base/structures/heap';
 import { causeOf, startEffects } from './pairing';
 import type { Effects, Pairing } from './pairing';
 

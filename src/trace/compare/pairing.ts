@@ -11,7 +11,7 @@ import { EVENT_KINDS } from '../../kernel/event';
 import type { EventKind } from '../../kernel/event';
 import type { Trace } from '../trace';
 import { contentHash } from './content';
-import { alignSequences } from '../../base/sequences';
+import { alignSequences } from '../../base/structures/sequences';
 
 export interface Pairing {
   /** For each event of the left run, its counterpart in the right run, or -1. `ofRight` is the inverse. */

@@ -1,6 +1,6 @@
 /** Reads a `bars` figure: a number for each node, or a series with a number for each change, message or operation. */
-import { countText } from '../../base/count';
-import { formatTime } from '../../base/time';
+import { countText } from '../../base/wording/count';
+import { formatTime } from '../../base/wording/time';
 import { KIND, labelOf, nodeOf } from '../trace';
 import type { BarsFigure, EventDetails, Trace } from '../trace';
 import { colourCode } from './data';

@@ -1,7 +1,7 @@
 /** Finds the keys of a `cells` figure whose values differ between two versions of a node's state. */
 import { isRecord } from '../../base/plain';
-import { entriesOf, startsWith } from '../../base/persistent';
-import { changedBetween } from '../../base/persistent-proxies';
+import { entriesOf, startsWith } from '../../base/structures/persistent';
+import { changedBetween } from '../../base/structures/persistent-proxies';
 import { valueAtPath } from '../labels/phrases';
 import type { CellsSource, Plain, Template } from '../trace';
 import { fill, isList, member, pathsIn, textOf } from './values';

@@ -1,6 +1,6 @@
 /** Builds the large form of a `cells` figure at a step. */
-import { countText } from '../../base/count';
-import { formatTime } from '../../base/time';
+import { countText } from '../../base/wording/count';
+import { formatTime } from '../../base/wording/time';
 import { valueAtPath } from '../labels/phrases';
 import type { CellsFigure, Trace } from '../trace';
 import { boxesOf, isSameBox, oldVersionsText } from './cell-history';

@@ -1,5 +1,5 @@
 /** The text equivalent of a figure, for screen readers and tooltips. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import type { Box, BoxesData, CellsData, FigureData, FigureHead, Heading, RangesData, SpreadData } from './data';
 
 /** Maximum number of ranges that are listed one by one. */

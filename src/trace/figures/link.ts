@@ -1,6 +1,6 @@
 /** Reads a `boxes` figure of the messages that each node has sent and that have not arrived. No node can see it. */
-import { createIntList } from '../../base/int-list';
-import type { IntList } from '../../base/int-list';
+import { createIntList } from '../../base/structures/int-list';
+import type { IntList } from '../../base/structures/int-list';
 import { KIND, labelOf } from '../trace';
 import type { BoxesFigure, Trace } from '../trace';
 import type { Box } from './data';

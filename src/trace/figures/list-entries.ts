@@ -1,5 +1,5 @@
 /** Reads the lists of a `boxes` figure from the state, and converts their entries to boxes. */
-import { entriesOf } from '../../base/persistent';
+import { entriesOf } from '../../base/structures/persistent';
 import { isRecord } from '../../base/plain';
 import type { BoxesFigure, BoxesRow, Plain } from '../trace';
 import { colourCode } from './data';

@@ -1,5 +1,5 @@
 /** Reads a `ranges` figure: the owner of each part of the key space, according to each node that has a map. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { deepEqual, isRecord } from '../../base/plain';
 import { valueAtPath } from '../labels/phrases';
 import { statesOf } from '../state/state-index';

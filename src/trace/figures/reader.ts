@@ -1,6 +1,6 @@
 /** The interface between the figure index and the reader of one figure, and helpers that the readers share. */
-import { firstWhere } from '../../base/binary-search';
-import { countText } from '../../base/count';
+import { firstWhere } from '../../base/structures/binary-search';
+import { countText } from '../../base/wording/count';
 import { valueAtPath } from '../labels/phrases';
 import { statesOf } from '../state/state-index';
 import { KIND } from '../trace';

@@ -1,9 +1,9 @@
 /** Reads and formats the values that a figure refers to. */
 import { isRecord } from '../../base/plain';
-import { grouped } from '../../base/count';
-import { formatTime } from '../../base/time';
+import { grouped } from '../../base/wording/count';
+import { formatTime } from '../../base/wording/time';
 import { fillTemplate, formatValue, valueAtPath } from '../labels/phrases';
-import { oneLine, truncateText } from '../../base/text';
+import { oneLine, truncateText } from '../../base/wording/text';
 import type { Names, Plain, Template } from '../trace';
 
 /** Returns the value of a top-level name. */

@@ -1,8 +1,8 @@
 /** Parses the input of “Go to”: an event number, a time, or the n-th event of a kind. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { EVENT_KINDS, KIND } from '../../kernel/event';
 import type { EventKind } from '../../kernel/event';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import type { Columns } from '../../kernel/log';
 import { TIME_UNITS, parseAmount } from './amount';
 

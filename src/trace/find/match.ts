@@ -3,7 +3,7 @@
  * cannot decide, because those of a recorded trace must be parsed. If the trace is stored as text, only the lines that
  * contain the name or word are parsed.
  */
-import { memoize } from '../../base/memoize';
+import { memoize } from '../../base/structures/memoize';
 import { EVENT_KINDS, KIND } from '../../kernel/event';
 import type { EventDetail } from '../../kernel/event';
 import { attachExplained, explainedOf } from '../span-report/explained';

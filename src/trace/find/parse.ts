@@ -10,7 +10,7 @@
  * The parser never throws. Input with an error yields no query.
  */
 import { EVENT_KINDS, LOSE_REASONS } from '../../kernel/event';
-import { nearest } from '../../base/suggest';
+import { nearest } from '../../base/wording/suggest';
 import { TIME_UNITS, parseAmount } from './amount';
 import { lex } from './lex';
 import type { Span, Token } from './lex';

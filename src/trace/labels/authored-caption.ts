@@ -1,5 +1,5 @@
 /** The caption of a message or a note of a Mermaid or PlantUML diagram. It has the author's names and whole texts. */
-import { isolateRtl } from '../../base/bidi';
+import { isolateRtl } from '../../base/wording/bidi';
 import { branchesOf } from '../authored';
 import type { AuthoredBranch, AuthoredLine } from '../authored';
 import { KIND } from '../trace';

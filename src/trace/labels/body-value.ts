@@ -1,9 +1,9 @@
 /** Picks the value of a message body that an arrow shows after its type, if the model has no phrase for it. */
 import { isRecord } from '../../base/plain';
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import type { Plain, PlainObject } from '../trace';
 import { fieldLabel, timeOf } from './field-labels';
-import { truncatedLine } from '../../base/text';
+import { truncatedLine } from '../../base/wording/text';
 import { sizeText } from './wording';
 
 /** Fields that only match a response to its request. */

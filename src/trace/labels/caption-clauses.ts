@@ -2,7 +2,7 @@
 import { isRecord } from '../../base/plain';
 import { ALL_FILES } from '../../kernel/event';
 import { isRetry, isTimeoutName } from '../missed';
-import { formatDuration } from '../../base/duration';
+import { formatDuration } from '../../base/wording/duration';
 import { kindOf, labelOf } from '../trace';
 import type { EventDetails, EventKind, Plain } from '../trace';
 import { deliveryWords, lossWords, peersOf, sendWords } from './caption-messages';
@@ -10,7 +10,7 @@ import { powerCutWords } from './caption-power-cut';
 import type { CaptionSource } from './caption-source';
 import { fieldLabel } from './field-labels';
 import { diskText, driftPredicate, noteText } from './transcript';
-import { truncateText } from '../../base/text';
+import { truncateText } from '../../base/wording/text';
 import { listTemplate, literal, skeletonOf, template, withPeers } from './template';
 import type { Template } from './template';
 import { nodeText, proseValue, quoted, startsWithVerb } from './wording';

@@ -4,7 +4,7 @@ import { KIND, labelOf } from '../trace';
 import type { EventDetails } from '../trace';
 import { bodyValue } from './body-value';
 import type { CaptionSource } from './caption-source';
-import { plainText, truncateText } from '../../base/text';
+import { plainText, truncateText } from '../../base/wording/text';
 import { filled, listTemplate, literal, template } from './template';
 import type { Filling, Template } from './template';
 import { nodeText, proseValue, quoted } from './wording';

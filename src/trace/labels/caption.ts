@@ -2,8 +2,8 @@
  * Captions: one sentence about the main event of a step, and a second one for an independent actor. The view, notes,
  * exports and the command line all use them. Transcripts, which list every field, use transcript.ts instead.
  */
-import { addTo } from '../../base/collections';
-import { isolateRtl } from '../../base/bidi';
+import { addTo } from '../../base/structures/collections';
+import { isolateRtl } from '../../base/wording/bidi';
 import { sentenceOf } from '../lesson';
 import { KIND, nodeOf, triggerOf } from '../trace';
 import type { EventDetails, Trace } from '../trace';
@@ -12,7 +12,7 @@ import type { Clause } from './caption-clauses';
 import { messageKey, peerOf } from './caption-messages';
 import type { CaptionSource } from './caption-source';
 import { captionPhraseOf, phraseTextOf } from './phrases';
-import { oneLine } from '../../base/text';
+import { oneLine } from '../../base/wording/text';
 import { displayedDetail } from './violation';
 import { filled, inPlural, listTemplate, literal, skeletonOf, template } from './template';
 import type { Template } from './template';

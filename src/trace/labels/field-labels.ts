@@ -1,7 +1,7 @@
 /** Formats state fields for display: `votedFor` as “voted for”, and `expiresUs: 10000000` as “expires 10 s”. */
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import type { Plain } from '../trace';
-import { truncatedLine } from '../../base/text';
+import { truncatedLine } from '../../base/wording/text';
 
 const IN_US = /[a-z]Us$/;
 

@@ -3,9 +3,9 @@
  * loaded it is derived from the columns alone, so that a label is extended rather than appearing late.
  */
 import type { EventDetails, EventKind, Plain, PlainObject } from '../trace';
-import { shortText, truncatedLine } from '../../base/text';
+import { shortText, truncatedLine } from '../../base/wording/text';
 import { diskText, driftText, noteText, statusText } from './transcript';
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import { sizeText } from './wording';
 import { fieldLabel, timeOf } from './field-labels';
 

@@ -4,9 +4,9 @@
  */
 import type { Plain, PlainObject } from '../../base/plain';
 import type { Cut, EventDetail, EventDetails, EventKind, LoseReason } from '../../kernel/event';
-import { formatTime } from '../../base/time';
+import { formatTime } from '../../base/wording/time';
 import { displayedBody } from './displayed-body';
-import { oneLine, plainText } from '../../base/text';
+import { oneLine, plainText } from '../../base/wording/text';
 import type { Trace } from '../trace';
 import { displayedDetail } from './violation';
 import { phraseTextOf } from './phrases';

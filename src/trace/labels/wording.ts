@@ -1,7 +1,7 @@
 /** English grammar and the prose form of values, for captions. */
 import type { Plain } from '../trace';
 import { fieldLabel, timeOf } from './field-labels';
-import { truncatedLine } from '../../base/text';
+import { truncatedLine } from '../../base/wording/text';
 
 const MAX_LISTED = 4;
 const MAX_VALUE_CHARS = 48;

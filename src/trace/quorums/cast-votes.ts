@@ -1,5 +1,5 @@
 /** Quorum rows of a recording that has votes but no counts: the votes cast so far, at each vote and at the election. */
-import { countText } from '../../base/count';
+import { countText } from '../../base/wording/count';
 import { KIND } from '../../kernel/event';
 import type { EventDetails } from '../../kernel/event';
 import { bandLookOf } from '../labels/role-styles';

@@ -2,7 +2,7 @@
 import { KIND } from '../../kernel/event';
 import type { EventDetail, EventDetails } from '../../kernel/event';
 import type { ChangeSource, EmitChange } from '../state/track-changes';
-import { plainText } from '../../base/text';
+import { plainText } from '../../base/wording/text';
 import type { Trace } from '../trace';
 
 /** Maximum number of rounds tracked at once. The oldest are evicted. */

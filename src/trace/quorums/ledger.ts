@@ -4,7 +4,7 @@
  * A trace records votes (`vote`: voter, candidate and round) and counts (`quorum`: how many votes out of how many, and
  * whose). Some protocols record both, others only counts.
  */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { KIND } from '../../kernel/event';
 import type { Plain } from '../../base/plain';
 import type { EventDetails } from '../../kernel/event';
@@ -17,7 +17,7 @@ import { MAX_MEMBER_VOTES, MAX_ROUND_MEMBERS, toLedgerRound } from './tally';
 import type { Tally } from './tally';
 import { createLegacyVoteCounter } from '../legacy-facts';
 import type { Ballot } from '../legacy-facts';
-import { plainText } from '../../base/text';
+import { plainText } from '../../base/wording/text';
 import { deliveryOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
 

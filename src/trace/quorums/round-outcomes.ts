@@ -1,5 +1,5 @@
 /** Finds the events that show how each voting round ended, so that a story includes them. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { KIND } from '../../kernel/event';
 import { matchPhrase } from '../labels/phrases';
 import type { Trace } from '../trace';

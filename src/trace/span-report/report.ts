@@ -1,7 +1,7 @@
 /** An explanation as a report in plain text or Markdown. */
-import { countText } from '../../base/count';
-import { oneLine } from '../../base/text';
-import { formatDuration } from '../../base/duration';
+import { countText } from '../../base/wording/count';
+import { oneLine } from '../../base/wording/text';
+import { formatDuration } from '../../base/wording/duration';
 import type { Explanation, TimeRow } from './explanation';
 import { callersOf, namesOf } from './focus';
 import {

@@ -1,5 +1,5 @@
 /** Sorting of span indexes by time, in slices. */
-import { radixSortRows } from '../../base/radix-sort';
+import { radixSortRows } from '../../base/structures/radix-sort';
 
 /** Longer lists take more than one slice with a comparison sort. */
 const MAX_DIRECT = 10_000;

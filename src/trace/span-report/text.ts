@@ -1,7 +1,7 @@
 /** The wording of an explanation, shared by the view, the command line and the Markdown export. */
-import { countText, grouped, groupedCountText } from '../../base/count';
-import { oneLine, truncateText, truncatedLine } from '../../base/text';
-import { formatDuration } from '../../base/duration';
+import { countText, grouped, groupedCountText } from '../../base/wording/count';
+import { oneLine, truncateText, truncatedLine } from '../../base/wording/text';
+import { formatDuration } from '../../base/wording/duration';
 import type {
   ComparedTimeRow,
   Doubt,

@@ -1,5 +1,5 @@
 /** Explains the time of a span: the work that it waited for, and the work that continues after its end. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { withCoveredGaps } from './covered-gaps';
 import { criticalPathOf, pathFrom } from './critical-path';
 import type { PathInput } from './critical-path';

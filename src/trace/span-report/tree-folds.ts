@@ -1,5 +1,5 @@
 /** Decides which rows of the span tree are unfolded, and lists the rows that are visible as a result. */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { SPAN_FLAG } from './explanation';
 import { MIN_GROUP_SIZE, childRows, isWithin } from './tree-rows';
 import type { TreeRows } from './tree-rows';

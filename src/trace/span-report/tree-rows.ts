@@ -8,7 +8,7 @@
  *
  * Each span is in exactly one row. A group has no span of its own. Nothing here is recursive, so depth has no limit.
  */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { isUnrecovered, SPAN_FLAG, SPAN_ROLE } from './explanation';
 import type { Explanation, SpanTable } from './explanation';
 import { operationKey } from './operation';

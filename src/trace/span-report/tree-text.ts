@@ -1,7 +1,7 @@
 /** The wording of the rows of the span tree, and the tree as plain text. */
-import { grouped } from '../../base/count';
-import { formatDuration } from '../../base/duration';
-import { memoize } from '../../base/memoize';
+import { grouped } from '../../base/wording/count';
+import { formatDuration } from '../../base/wording/duration';
+import { memoize } from '../../base/structures/memoize';
 import { SPAN_FLAG } from './explanation';
 import type { Explanation } from './explanation';
 import { spanLabel, targetOf } from './operation';

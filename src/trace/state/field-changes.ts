@@ -2,7 +2,7 @@
 import type { Plain, PlainObject } from '../../base/plain';
 import type { EventDetails } from '../../kernel/event';
 import type { StateIndex } from './state-index';
-import { plainText } from '../../base/text';
+import { plainText } from '../../base/wording/text';
 import type { Trace } from '../trace';
 
 export interface FieldChanges {

@@ -5,7 +5,7 @@
 import { ALL_FILES, KIND } from '../../kernel/event';
 import type { Plain } from '../../base/plain';
 import type { EventDetails } from '../../kernel/event';
-import { createIntList } from '../../base/int-list';
+import { createIntList } from '../../base/structures/int-list';
 import type { Trace } from '../trace';
 
 export interface FilesHistory {

@@ -16,7 +16,7 @@ import {
 } from '../../kernel/disk/posix-files';
 import type { PosixFiles, Sectors } from '../../kernel/disk/posix-files';
 import type { FileAt, FilesHistory, SectorAt } from './files-history';
-import { createIntList } from '../../base/int-list';
+import { createIntList } from '../../base/structures/int-list';
 
 const STRIDE = 256;
 

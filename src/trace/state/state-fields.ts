@@ -1,6 +1,6 @@
 /** Reads the fields of a node's state from the events that set them. */
 import type { Plain, PlainObject } from '../../base/plain';
-import { plainText } from '../../base/text';
+import { plainText } from '../../base/wording/text';
 import type { Trace } from '../trace';
 
 const NAME_CHARS = 40;

@@ -9,8 +9,8 @@
 import { KIND } from '../../kernel/event';
 import type { Plain, PlainObject } from '../../base/plain';
 import type { EventDetails } from '../../kernel/event';
-import { createIntList } from '../../base/int-list';
-import type { IntList } from '../../base/int-list';
+import { createIntList } from '../../base/structures/int-list';
+import type { IntList } from '../../base/structures/int-list';
 import type { Trace } from '../trace';
 
 export type NodeStatus = 'up' | 'paused' | 'crashed';

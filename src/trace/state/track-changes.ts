@@ -4,7 +4,7 @@
  * transfer them without interpreting them. With them, a diagram of a million events finds the state at the top of any
  * window without scanning earlier events.
  */
-import { firstWhere } from '../../base/binary-search';
+import { firstWhere } from '../../base/structures/binary-search';
 import { KIND } from '../../kernel/event';
 import type { EventDetail, EventKind } from '../../kernel/event';
 import type { Trace, TraceHeader } from '../trace';

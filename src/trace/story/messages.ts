@@ -1,5 +1,5 @@
 /** Indexes the messages of a run for its story: which are routine or excluded, and the responses to each request. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { deepEqual } from '../../base/plain';
 import type { Plain } from '../../base/plain';
 import type { Routine } from '../../kernel/api/show';

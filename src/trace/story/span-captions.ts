@@ -1,8 +1,8 @@
 /** The caption of a step of a span trace: which service did what, how long it took, and why it failed. */
-import { isolateRtl } from '../../base/bidi';
-import { grouped, groupedCountText } from '../../base/count';
-import { formatDuration } from '../../base/duration';
-import { truncatedLine } from '../../base/text';
+import { isolateRtl } from '../../base/wording/bidi';
+import { grouped, groupedCountText } from '../../base/wording/count';
+import { formatDuration } from '../../base/wording/duration';
+import { truncatedLine } from '../../base/wording/text';
 import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
 import type { SpanError, SpanTable } from '../span-report/explanation';
 import { spanLabel, targetOf } from '../span-report/operation';

@@ -2,8 +2,8 @@
  * The steps of a span trace. The tree has one for each visible row. The timeline has one for each operation of the
  * story, in time order, or two if other steps lie inside the operation. A folded repetition is one step in both.
  */
-import { firstWhere } from '../../base/binary-search';
-import { addTo } from '../../base/collections';
+import { firstWhere } from '../../base/structures/binary-search';
+import { addTo } from '../../base/structures/collections';
 import type { SpanSelection, SpanStep } from '../span-report/selection';
 import { FOLD, positionOf } from '../span-report/tree-folds';
 import type { Unfolded } from '../span-report/tree-folds';

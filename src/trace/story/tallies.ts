@@ -1,7 +1,7 @@
 /** Finds the deliveries that each vote count (`quorum` event) includes, so that a story can show all of them. */
 import { KIND } from '../../kernel/event';
 import type { EventDetails } from '../../kernel/event';
-import { plainText } from '../../base/text';
+import { plainText } from '../../base/wording/text';
 import { deliveryOf, nodeOf } from '../trace';
 import type { Trace } from '../trace';
 

@@ -1,6 +1,6 @@
 /** Evaluates a rule of a protocol on a snapshot of the world. */
 import type { PlainObject } from '../../base/plain';
-import { defaultDetail } from '../../base/rule-detail';
+import { defaultDetail } from '../../base/wording/rule-detail';
 import { FIELD_SEPARATOR } from '../wire';
 import type { MissingParts, NodeSnapshot, RulePhase, RuleResult, WorldSnapshot } from '../wire';
 import { limitError } from './errors';

@@ -1,5 +1,5 @@
 /** The clauses about the clients, and the warnings. An outcome and a verdict share them. */
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import type { FaultSpec } from '../../kernel/api/spec';
 import { faultText } from '../../scenario/fault-text';
 import { operationText } from '../../scenario/run/operation-wording';

@@ -1,7 +1,7 @@
 /** Words what the clients get, as part of a sentence. */
-import { addTo } from '../../base/collections';
-import { grouped, ordinal } from '../../base/count';
-import { formatMoment } from '../../base/time';
+import { addTo } from '../../base/structures/collections';
+import { grouped, ordinal } from '../../base/wording/count';
+import { formatMoment } from '../../base/wording/time';
 import type { Milestones, Operation } from '../../scenario/run/milestones';
 import { operationNoun, operationText, pluralOf, valueText } from '../../scenario/run/operation-wording';
 import { listText, nodeText, proseValue, quoted } from '../../trace/labels/wording';

@@ -1,5 +1,5 @@
 /** Pairs the operations of two runs, and ranks their differences for the clients. */
-import { addTo } from '../../base/collections';
+import { addTo } from '../../base/structures/collections';
 import { deepEqual } from '../../base/plain';
 import type { Milestones, Operation } from '../../scenario/run/milestones';
 

@@ -1,5 +1,5 @@
 /** Words the verdict of a run for which no author has written one. It needs no experiment, so a drag can show it. */
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import { faultEndClause } from '../../scenario/run/fault-end-wording';
 import type { Milestones } from '../../scenario/run/milestones';
 import { isReadOperation } from '../../scenario/run/operation-wording';

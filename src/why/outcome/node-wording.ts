@@ -1,5 +1,5 @@
 /** Words the difference between the leaders, decisions or roles of two runs, as part of a sentence. */
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import { listText, nodeText } from '../../trace/labels/wording';
 import type { NodeDifference } from './nodes';
 

@@ -1,5 +1,5 @@
 /** The results that a verdict can state: what has changed for the clients and the nodes, and what has not. */
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import type { Milestones } from '../../scenario/run/milestones';
 import { operationText } from '../../scenario/run/operation-wording';
 import { captionSourceOf, mainClause } from '../../trace/labels/caption';

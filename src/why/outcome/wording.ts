@@ -1,5 +1,5 @@
 /** Words an outcome: its violations, what they depend on, and what the clients get. */
-import { formatMoment } from '../../base/time';
+import { formatMoment } from '../../base/wording/time';
 import { faultText } from '../../scenario/fault-text';
 import { faultEndText, temporaryViolationText } from '../../scenario/run/fault-end-wording';
 import type { StatedOutcome } from '../../trace/compare/stated-outcome';

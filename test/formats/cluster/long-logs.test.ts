@@ -1,7 +1,7 @@
 /** Tests the parts that make long logs cheap to read: the stored files, the literal filter and the thinned report. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { encodeUtf8 } from '../../../src/base/utf8';
+import { encodeUtf8 } from '../../../src/base/files/utf8';
 import type { Expression } from '../../../src/formats/cluster/rules/expression';
 import { literalFilter } from '../../../src/formats/cluster/rules/literal-filter';
 import { headerOf } from '../../../src/formats/io/joined';

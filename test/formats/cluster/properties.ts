@@ -1,5 +1,5 @@
 /** The cuts that users make in logs, and the properties that the findings must have under each of them. */
-import { dateText } from '../../../src/base/clock-time';
+import { dateText } from '../../../src/base/wording/clock-time';
 import { validExpression } from '../../../src/formats/cluster/rules/expression';
 import { createTimeReader } from '../../../src/formats/logs/line-time';
 import type { ClusterFinding } from '../../../src/trace/cluster/report';

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { joinFiles, logsIn } from '../../../src/formats/files/folder';
 import type { Files } from '../../../src/formats/files/folder';
 import type { TraceReader } from '../../../src/formats/format';
-import { encodeUtf8 } from '../../../src/base/utf8';
+import { encodeUtf8 } from '../../../src/base/files/utf8';
 import { arrows, fixture, lanes, messages, open } from '../drawn';
 
 type Tree = { readonly [path: string]: string | Uint8Array };

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readAll } from '../../../src/formats/format';
 import { detectFormat, explainNoFormat, formatById } from '../../../src/formats/formats';
 import { headOf } from '../../../src/formats/io/sniff';
-import { encodeUtf8 } from '../../../src/base/utf8';
+import { encodeUtf8 } from '../../../src/base/files/utf8';
 import { kindOf } from '../../../src/trace/trace';
 import { arrows, lanes, messages, open } from '../drawn';
 

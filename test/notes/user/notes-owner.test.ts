@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { baseName } from '../../../src/base/relative-path';
+import { baseName } from '../../../src/base/files/relative-path';
 import { isNamedFor, notesFileNames } from '../../../src/notes/user/notes-name';
 import { createOwnerRule, mayName } from '../../../src/notes/user/notes-owner';
 import { notesTitle, titleLink, withTitleLink } from '../../../src/notes/user/notes-title';

@@ -1,7 +1,7 @@
 /** Which scenarios are variants of which original. */
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { linkNoteText } from '../../../src/base/link-note';
+import { linkNoteText } from '../../../src/base/wording/link-note';
 import { linkPath } from '../../../src/notes/markdown/markdown-text';
 import { findVariants, originalReferenceOf } from '../../../src/notes/user/variants';
 

@@ -4,7 +4,7 @@ import { openDraft } from '../../../src/scenario/edit/draft';
 import { editScenario } from '../../../src/scenario/edit/edit-scenario';
 import type { Gesture } from '../../../src/scenario/edit/gesture';
 import { applyEdit } from '../../../src/scenario/edit/text-edit';
-import { resolvePath } from '../../../src/base/relative-path';
+import { resolvePath } from '../../../src/base/files/relative-path';
 import { pathFrom } from '../../../src/scenario/parse/extend';
 import type { Files } from '../../../src/scenario/parse/extend';
 import { parseScenario } from '../../../src/scenario/parse/parse';

@@ -3,7 +3,7 @@
  *
  * On each node, an event's past is a prefix, so a past is one index per node and a membership test is one comparison.
  */
-import { grown } from '../../../src/base/collections';
+import { grown } from '../../../src/base/structures/collections';
 import { KIND } from '../../../src/kernel/event';
 import type { Trace } from '../../../src/trace/trace';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { appended } from '../../../src/base/persistent';
+import { appended } from '../../../src/base/structures/persistent';
 import { figuresOf } from '../../../src/trace/figures/figure-index';
 import { storyEvents } from '../../../src/trace/story/story';
 import type { BoxesFigure, Plain } from '../../../src/trace/trace';

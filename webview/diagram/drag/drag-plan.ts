@@ -1,7 +1,7 @@
 /** Converts drag positions to times and formats the drag label. Does not use the DOM. */
 import { timeAt, yOf } from '../../../src/diagram/layout/axis';
 import type { Axis } from '../../../src/diagram/layout/axis';
-import { formatTime } from '../../../src/base/time';
+import { formatTime } from '../../../src/base/wording/time';
 import { niceStep } from '../../../src/diagram/frame/gutter';
 
 /** Pointer precision: times are rounded to about this many pixels. */

@@ -1,6 +1,6 @@
 /** Computes the edit that a drag would make, and shows its outline and label in an overlay on the diagram. */
 import type { Frame } from '../../../src/diagram/frame/frame';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { yOf } from '../../../src/diagram/layout/axis';
 import { laneIndexOf, nodesAt } from '../../../src/diagram/structure/lane-list';
 import { laneX } from '../../../src/diagram/layout/lanes';

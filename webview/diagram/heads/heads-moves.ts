@@ -3,7 +3,7 @@
  * and down when time runs rightward) move the focus between heads, and Enter expands or collapses a shared lane. Other
  * keys go to the diagram.
  */
-import { firstWhere } from '../../../src/base/binary-search';
+import { firstWhere } from '../../../src/base/structures/binary-search';
 import type { LaneActions } from '../../store/view/lane-actions';
 import { emit } from '../../ui/emit';
 import { shortcutKey } from '../../ui/shortcut-key';

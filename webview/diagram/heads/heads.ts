@@ -16,7 +16,7 @@ import type { Lanes } from '../../../src/diagram/layout/lanes';
 import { laneStartX, laneX, lanesBetween } from '../../../src/diagram/layout/lanes';
 import { nodeAt, nodesAt } from '../../../src/diagram/structure/lane-list';
 import type { LaneActions } from '../../store/view/lane-actions';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import type { Run } from '../../store/store';
 import { listenToHeads } from './heads-moves';
 import { laneNameLines } from '../../../src/diagram/content/lane-names';

@@ -9,10 +9,10 @@
 import { edgeStubs } from '../../../src/diagram/layout/edge-stubs';
 import { KIND } from '../../../src/trace/trace';
 import { isTimed } from '../../../src/diagram/scene/scene';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import type { Store } from '../../store/store';
 import type { Frame, Stroke } from '../../../src/diagram/frame/frame';
-import { formatDuration } from '../../../src/base/duration';
+import { formatDuration } from '../../../src/base/wording/duration';
 import { laneName } from '../../../src/diagram/content/lane-names';
 import { fitsIn } from '../../../src/diagram/layout/labels';
 import { hasAuthoredCrosses } from '../../../src/trace/authored';

@@ -5,13 +5,13 @@
  * row, and crowded rows are sampled at equal intervals. Landmarks are never sampled. The cost therefore depends on the
  * minimap's height and not on the trace: 2 ms for a million events, once per layout change.
  */
-import { firstWhere } from '../../../src/base/binary-search';
+import { firstWhere } from '../../../src/base/structures/binary-search';
 import { yOf } from '../../../src/diagram/layout/axis';
 import type { Axis } from '../../../src/diagram/layout/axis';
 import { laneIndexOf } from '../../../src/diagram/structure/lane-list';
 import type { Lanes } from '../../../src/diagram/layout/lanes';
 import { eventOfRow, isHidden, rowsBefore } from '../../../src/diagram/structure/rows';
-import type { IntList } from '../../../src/base/int-list';
+import type { IntList } from '../../../src/base/structures/int-list';
 
 export interface MapRowsOptions {
   readonly axis: Axis;

@@ -1,6 +1,6 @@
 /** Chooses the reader's note that the diagram shows at the current step. */
-import { bylineOf } from '../../../src/base/byline';
-import { truncatedLine } from '../../../src/base/text';
+import { bylineOf } from '../../../src/base/wording/byline';
+import { truncatedLine } from '../../../src/base/wording/text';
 import type { Callout } from '../../../src/diagram/draw/callout';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { shownNotes } from '../../store/steps/stops';

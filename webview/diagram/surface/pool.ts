@@ -4,7 +4,7 @@
  * because DOM writes dominate the cost.
  */
 import type { Anchor, Layer, Slant } from '../../../src/diagram/frame/layer';
-import { isolateRtl } from '../../../src/base/bidi';
+import { isolateRtl } from '../../../src/base/wording/bidi';
 import { rightwardPath } from '../../../src/diagram/layout/rightward';
 import { hasMark, withMark } from './mark-classes';
 import type { Mark } from './mark-classes';

@@ -5,7 +5,7 @@ import type { Highlight, TimelineWindow } from '../../../src/diagram/timeline/fr
 import { barSetOf } from '../../../src/diagram/timeline/timeline';
 import type { BarSet, Timeline } from '../../../src/diagram/timeline/timeline';
 import type { EventDetails } from '../../../src/trace/trace';
-import { oneLine } from '../../../src/base/text';
+import { oneLine } from '../../../src/base/wording/text';
 import type { Find } from '../../store/find/find';
 import type { Run, Store } from '../../store/store';
 

@@ -2,8 +2,8 @@
  * Mouse input on a timeline. A click selects a span, a finding or an event, a double click zooms to it, hovering shows
  * a tooltip, and Ctrl+wheel zooms around the pointer. Also sets the target of the context menu.
  */
-import { grouped } from '../../../src/base/count';
-import { formatTime } from '../../../src/base/time';
+import { grouped } from '../../../src/base/wording/count';
+import { formatTime } from '../../../src/base/wording/time';
 import { eventSentence } from '../../../src/diagram/labels/event-labels';
 import { describeSpan } from '../../../src/diagram/timeline/annotations';
 import type { Target, TimelineFrame } from '../../../src/diagram/timeline/frame';

@@ -2,7 +2,7 @@
  * The interactive timeline of a span trace. It redraws the window on each change, which costs the same for any length
  * of the trace. `viewport.ts` has the zoom and the scroll position.
  */
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { fitNames } from '../../../src/diagram/content/short-names';
 import { BOLD_WIDTH_FACTOR } from '../../../src/diagram/frame/ruler';
 import { barOfSpan, barOnLane } from '../../../src/diagram/timeline/bars';
@@ -10,7 +10,7 @@ import { drawTimeline } from '../../../src/diagram/timeline/draw';
 import { FONT_PX, TIMELINE_LAYERS, rowAt } from '../../../src/diagram/timeline/frame';
 import type { TimelineFrame, TimelineLayers } from '../../../src/diagram/timeline/frame';
 import type { TimeRange } from '../../../src/diagram/timeline/idle-time';
-import { firstWhere } from '../../../src/base/binary-search';
+import { firstWhere } from '../../../src/base/structures/binary-search';
 import { MIN_BAR_PX } from '../../../src/diagram/timeline/time-scale';
 import type { Timeline } from '../../../src/diagram/timeline/timeline';
 import type { SpanSelection } from '../../../src/trace/span-report/selection';

@@ -1,7 +1,7 @@
 /** The span tree. Only the rows in the window are in the DOM, so a frame costs the same for any size of the trace. */
 import { html, render as renderInto } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { hasValueIn } from '../../../src/base/binary-search';
+import { hasValueIn } from '../../../src/base/structures/binary-search';
 import { TREE_ROW_PX } from '../../../src/diagram/tree/tree-bars';
 import {
   MAX_STICKY_ROWS,

@@ -2,7 +2,7 @@
  * Causality actions for keys and commands: navigate along causes, toggle the cones, show the chain of causes, and
  * switch to a node's perspective. Each action announces its result for screen readers.
  */
-import { grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/wording/count';
 import { isInSameRun } from '../../store/steps/step';
 import type { Store } from '../../store/store';
 import type { Why } from './why';

@@ -1,8 +1,8 @@
 /** Banners and the toolbar button for a node's perspective and for the causal cones. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { truncatedLine } from '../../../src/base/text';
-import { grouped } from '../../../src/base/count';
+import { truncatedLine } from '../../../src/base/wording/text';
+import { grouped } from '../../../src/base/wording/count';
 import { isFutureHidden } from '../../../src/diagram/scene/viewpoint';
 import { stepLabel } from '../../ui/step-label';
 import type { Causal } from '../../store/causality/causal';

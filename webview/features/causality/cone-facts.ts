@@ -12,7 +12,7 @@ import type { TemplateResult } from 'lit';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
-import { grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/wording/count';
 
 export interface ConeSizes {
   readonly before: { readonly events: number; readonly nodes: number };

@@ -17,8 +17,8 @@ import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
 import { selectStyles } from '../../ui/select-styles';
-import { truncatedLine } from '../../../src/base/text';
-import { grouped } from '../../../src/base/count';
+import { truncatedLine } from '../../../src/base/wording/text';
+import { grouped } from '../../../src/base/wording/count';
 import { stepLabel } from '../../ui/step-label';
 
 /** Number of rows per page, and of context rows before a first difference that is beyond the first page. */

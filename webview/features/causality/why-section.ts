@@ -1,7 +1,7 @@
 /** Renders the *Why* tab: the chain with its needed faults, and what prevents the violation. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/wording/count';
 import type { Cause, DesignChange, WhyAnswer, WhySentence } from '../../../src/rpc/why';
 import { remedyGroups } from '../../../src/trace/labels/remedy-groups';
 import { asSentence } from '../../../src/trace/labels/wording';

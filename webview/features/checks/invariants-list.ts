@@ -11,8 +11,8 @@ import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import { withInlineCode } from '../../ui/inline-code';
 import { panelStyles } from '../../ui/panel-styles';
-import { truncatedLine } from '../../../src/base/text';
-import { grouped } from '../../../src/base/count';
+import { truncatedLine } from '../../../src/base/wording/text';
+import { grouped } from '../../../src/base/wording/count';
 import { stepLabel } from '../../ui/step-label';
 
 export interface InvariantStatus {

@@ -26,8 +26,8 @@ import { operationsStyles } from './operations-styles';
 import { panelStyles } from '../../ui/panel-styles';
 import { selectStyles } from '../../ui/select-styles';
 import { missedLabel } from '../../../src/diagram/draw/operations';
-import { shortText, truncatedLine } from '../../../src/base/text';
-import { grouped } from '../../../src/base/count';
+import { shortText, truncatedLine } from '../../../src/base/wording/text';
+import { grouped } from '../../../src/base/wording/count';
 import { stepLabel } from '../../ui/step-label';
 
 const STATUS_LABELS = { ok: 'ok', fail: 'failed', unknown: 'outcome unknown', open: 'not returned' } as const;

@@ -17,7 +17,7 @@ import { eventSentence } from '../../../src/diagram/labels/event-labels';
 import type { EventRef } from '../../../src/diagram/labels/event-labels';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { stepLabel } from '../../ui/step-label';
 
 /** Formatted readings. A reading is absent if no process observes the event, or if it is not computed yet. */

@@ -2,8 +2,8 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
-import { countText } from '../../../src/base/count';
-import { truncatedLine } from '../../../src/base/text';
+import { countText } from '../../../src/base/wording/count';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { CLUSTER_LESSONS, isClusterLog, worstFinding } from '../../../src/trace/cluster/report';
 import type {
   ClusterFinding,

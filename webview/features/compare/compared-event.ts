@@ -8,9 +8,9 @@
 import { LitElement, css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { EventComparison } from '../../../src/rpc/messages';
-import { eventNumber } from '../../../src/base/count';
-import { formatTime } from '../../../src/base/time';
-import { plainText, truncatedLine } from '../../../src/base/text';
+import { eventNumber } from '../../../src/base/wording/count';
+import { formatTime } from '../../../src/base/wording/time';
+import { plainText, truncatedLine } from '../../../src/base/wording/text';
 import { panelStyles } from '../../ui/panel-styles';
 
 const MAX_NAME_CHARS = 40;

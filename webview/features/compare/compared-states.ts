@@ -15,7 +15,7 @@ import type { NodeState } from '../../../src/rpc/messages';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { valuesEqual } from '../../ui/value-diff';
 import '../../ui/value-tree';
 

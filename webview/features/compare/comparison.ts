@@ -5,8 +5,8 @@ import type { ComparisonInfo, EventComparison } from '../../../src/rpc/messages'
 import './compared-event';
 import './compared-states';
 import { ORIGIN_GLYPHS } from '../../../src/diagram/content/origin-glyphs';
-import { truncatedLine } from '../../../src/base/text';
-import { grouped } from '../../../src/base/count';
+import { truncatedLine } from '../../../src/base/wording/text';
+import { grouped } from '../../../src/base/wording/count';
 import { stepLabel } from '../../ui/step-label';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';

@@ -8,8 +8,8 @@ import { KIND } from '../../../src/trace/trace';
 import type { FieldType, KindEntry } from '../../../src/trace/kinds';
 import type { EventDetail, Plain, PlainObject } from '../../../src/trace/trace';
 import type { EventRef } from '../../../src/diagram/labels/event-labels';
-import { shortText, truncatedLine } from '../../../src/base/text';
-import { formatTime } from '../../../src/base/time';
+import { shortText, truncatedLine } from '../../../src/base/wording/text';
+import { formatTime } from '../../../src/base/wording/time';
 
 interface Fact {
   readonly name: string;

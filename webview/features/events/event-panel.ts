@@ -25,10 +25,10 @@ import type { EventRef } from '../../../src/diagram/labels/event-labels';
 import { glyph } from '../../ui/glyphs';
 import type { Glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
-import { truncatedLine } from '../../../src/base/text';
-import { eventNumber, grouped } from '../../../src/base/count';
+import { truncatedLine } from '../../../src/base/wording/text';
+import { eventNumber, grouped } from '../../../src/base/wording/count';
 import { stepLabel } from '../../ui/step-label';
-import { formatMoment, formatTime } from '../../../src/base/time';
+import { formatMoment, formatTime } from '../../../src/base/wording/time';
 import '../../ui/value-tree';
 
 /** Longer texts are truncated for display. */

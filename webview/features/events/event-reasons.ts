@@ -1,8 +1,8 @@
 /** Explains to a beginner why a message was lost, late or ignored, or why a node crashed or restarted. */
 import type { EventDetail, EventDetails } from '../../../src/trace/trace';
 import { stepLabel } from '../../ui/step-label';
-import { formatTime } from '../../../src/base/time';
-import { oneLine } from '../../../src/base/text';
+import { formatTime } from '../../../src/base/wording/time';
+import { oneLine } from '../../../src/base/wording/text';
 import type { EventRef } from '../../../src/diagram/labels/event-labels';
 
 /** Returns undefined if there is nothing to explain. */

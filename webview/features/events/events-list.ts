@@ -29,10 +29,10 @@ import { glyph } from '../../ui/glyphs';
 import type { Glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
 import { eventsListStyles } from './events-list-styles';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { rowWindow, scrollTopFor } from './row-window';
 import { stepNumber } from '../../ui/step-label';
-import { formatMoment } from '../../../src/base/time';
+import { formatMoment } from '../../../src/base/wording/time';
 
 export interface EventsSource {
   ref(index: number): EventRef;

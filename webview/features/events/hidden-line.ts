@@ -6,8 +6,8 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { isFutureHidden } from '../../../src/diagram/scene/viewpoint';
 import type { Rows } from '../../../src/diagram/structure/rows';
-import { grouped } from '../../../src/base/count';
-import { truncatedLine } from '../../../src/base/text';
+import { grouped } from '../../../src/base/wording/count';
+import { truncatedLine } from '../../../src/base/wording/text';
 import type { Store } from '../../store/store';
 
 export function hiddenLine(store: Store, rows: Rows | undefined): TemplateResult | typeof nothing {

@@ -1,7 +1,7 @@
 /** The list of findings. Each selects its spans, and links to a chapter note and a scenario. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { oneLine } from '../../../src/base/text';
+import { oneLine } from '../../../src/base/wording/text';
 import type { Explanation, Finding } from '../../../src/trace/span-report/explanation';
 import { VERDICTS, presentationOf, verdictOf } from '../../../src/trace/span-report/finding-kinds';
 import { findingSelection } from '../../../src/trace/span-report/selection';

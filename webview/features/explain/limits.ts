@@ -1,7 +1,7 @@
 /** The number of items that each list shows, and the button that shows more. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/wording/count';
 
 export interface Limits {
   /** Restores the initial limits if the lists now describe another subject. */

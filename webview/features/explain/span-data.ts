@@ -1,9 +1,9 @@
 /** Renders the recorded data of a span. All of it is bound as text and never parsed as markup. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatOffset } from '../../../src/base/duration';
+import { formatOffset } from '../../../src/base/wording/duration';
 import type { SpanLog } from '../../../src/trace/span-report/explained';
-import { oneLine, plainText } from '../../../src/base/text';
+import { oneLine, plainText } from '../../../src/base/wording/text';
 import { sourceOf } from '../../../src/trace/source-location';
 import type { SourceLocation } from '../../../src/trace/source-location';
 import type { PlainObject } from '../../../src/trace/trace';

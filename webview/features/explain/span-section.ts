@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { formatOffset } from '../../../src/base/duration';
+import { formatOffset } from '../../../src/base/wording/duration';
 import type { SpanDetail } from '../../../src/trace/span-report/explained';
 import { isUnrecovered, SPAN_FLAG, SPAN_ROLE } from '../../../src/trace/span-report/explanation';
 import type { Explanation, SpanTable } from '../../../src/trace/span-report/explanation';

@@ -1,7 +1,7 @@
 /** Renders a stack trace, with links to the source and with the frames of libraries folded. */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
-import { countText } from '../../../src/base/count';
+import { countText } from '../../../src/base/wording/count';
 import { stackParts } from '../../../src/trace/span-report/stack';
 import type { StackLine, StackPart } from '../../../src/trace/span-report/stack';
 import { printable } from './span-data';

@@ -1,8 +1,8 @@
 /** “Where the time went”, and its comparison with another trace. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { countText } from '../../../src/base/count';
-import { formatDuration } from '../../../src/base/duration';
+import { countText } from '../../../src/base/wording/count';
+import { formatDuration } from '../../../src/base/wording/duration';
 import type { ComparedTimeRow, Explanation, TimeComparison, TimeRow } from '../../../src/trace/span-report/explanation';
 import { rowSelection } from '../../../src/trace/span-report/selection';
 import { spanColour } from '../../../src/trace/span-report/service-colours';

@@ -1,7 +1,7 @@
 /** The title of a span trace: the root span, its duration and outcome, and the size of the trace. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { formatDuration } from '../../../src/base/duration';
+import { formatDuration } from '../../../src/base/wording/duration';
 import type { Explanation } from '../../../src/trace/span-report/explanation';
 import { callersOf, namesOf } from '../../../src/trace/span-report/focus';
 import { qualifiedName, titleFacts } from '../../../src/trace/span-report/text';

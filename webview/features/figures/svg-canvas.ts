@@ -1,7 +1,7 @@
 /** A layer that collects the shapes and texts of a figure, and renders them as one SVG element. */
 import { html, svg } from 'lit';
 import type { TemplateResult } from 'lit';
-import { isolateRtl } from '../../../src/base/bidi';
+import { isolateRtl } from '../../../src/base/wording/bidi';
 import type { Layer } from '../../../src/diagram/frame/layer';
 import { pathAt } from '../../../src/diagram/layout/relative-path';
 import { round } from '../../../src/diagram/layout/round';

@@ -1,7 +1,7 @@
 /** The banner shown while a search filter hides events, so that a filtered trace is not mistaken for the whole. */
 import { html, nothing, render } from 'lit';
-import { truncatedLine } from '../../../src/base/text';
-import { grouped } from '../../../src/base/count';
+import { truncatedLine } from '../../../src/base/wording/text';
+import { grouped } from '../../../src/base/wording/count';
 import type { Find } from '../../store/find/find';
 import type { Store } from '../../store/store';
 import { icon } from '../../ui/icon';

@@ -5,7 +5,7 @@
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { FindProblem } from '../../../src/trace/find/parse';
-import { grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/wording/count';
 import type { Find } from '../../store/find/find';
 import type { Store } from '../../store/store';
 import { HELP_TEXT, findHelp } from './find-help';

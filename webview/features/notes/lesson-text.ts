@@ -1,7 +1,7 @@
 /** Renders the texts of a stop in the column. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import type { EditorStop } from '../../store/steps/stops';
 import type { Run } from '../../store/store';
 import { withInlineMarkup } from '../../ui/inline-markup';

@@ -4,7 +4,7 @@
  */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { countText } from '../../../src/base/count';
+import { countText } from '../../../src/base/wording/count';
 import type { Block, Inline, Question } from '../../../src/rpc/messages';
 import { glyph } from '../../ui/glyphs';
 import './note-diagram';

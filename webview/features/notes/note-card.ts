@@ -11,8 +11,8 @@
  */
 import { LitElement, css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { bylineOf } from '../../../src/base/byline';
-import { truncatedLine } from '../../../src/base/text';
+import { bylineOf } from '../../../src/base/wording/byline';
+import { truncatedLine } from '../../../src/base/wording/text';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import type { NamedNote } from '../../../src/rpc/named-note';
 import { emit } from '../../ui/emit';

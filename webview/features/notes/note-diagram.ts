@@ -6,7 +6,7 @@ import { LitElement, css, html, nothing } from 'lit';
 import type { PropertyValues, TemplateResult } from 'lit';
 import { renderMermaid } from '../../ui/mermaid-picture';
 import { panelStyles } from '../../ui/panel-styles';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { sequenceStyles } from '../../ui/sequence-styles';
 
 /** Matches a sequence diagram. Front matter and comments may precede the diagram type. */

@@ -24,7 +24,7 @@ import { renderBlocks } from './note-blocks';
 import { noteStyles } from './note-styles';
 import { panelStyles } from '../../ui/panel-styles';
 import { shortcutKey, shortcutLabel } from '../../ui/shortcut-key';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { fieldStyles } from '../../ui/form-styles';
 
 const TARGET_OPTIONS: readonly (readonly [NoteDraft['on'], string])[] = [

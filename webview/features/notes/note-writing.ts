@@ -3,7 +3,7 @@
  * host saves it. A draft is discarded only on save or cancel, and the last cancelled draft can be restored.
  */
 import { html, nothing } from 'lit';
-import { stepCounter } from '../../../src/base/step-counter';
+import { stepCounter } from '../../../src/base/wording/step-counter';
 import { stepPosition } from '../../store/steps/step-position';
 import type { TemplateResult } from 'lit';
 import type { Block } from '../../../src/rpc/messages';

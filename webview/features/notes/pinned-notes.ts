@@ -1,7 +1,7 @@
 /** Renders the text and the target of a note. */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { emit } from '../../ui/emit';
 import { withWholeNames } from '../../ui/whole-names';

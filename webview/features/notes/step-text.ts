@@ -4,8 +4,8 @@
  */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
-import { locationRemark } from '../../../src/base/note-location';
-import { truncatedLine } from '../../../src/base/text';
+import { locationRemark } from '../../../src/base/wording/note-location';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { shownSentence } from '../../../src/diagram/content/sentence';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { KIND } from '../../../src/trace/trace';

@@ -8,7 +8,7 @@
  */
 import { LitElement, css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { countText } from '../../../src/base/count';
+import { countText } from '../../../src/base/wording/count';
 import type { QuotedPassage, QuotedPassages } from '../../../src/rpc/messages';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';

@@ -4,7 +4,7 @@
  */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import type { VariantOutcome, VariantRow } from '../../../src/rpc/variants';
 import type { Run } from '../../store/store';
 import type { Transport } from '../../store/host/transport';

@@ -7,12 +7,12 @@
 import { LitElement, html, nothing } from 'lit';
 import type { PropertyValues, TemplateResult } from 'lit';
 import type { TableRun, TableState } from '../../../src/rpc/table';
-import { countText, grouped } from '../../../src/base/count';
+import { countText, grouped } from '../../../src/base/wording/count';
 import { glyph } from '../../ui/glyphs';
 import { moveInGrid } from '../../ui/grid-keys';
 import { panelStyles } from '../../ui/panel-styles';
 import { runsStyles } from './runs-styles';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 
 /** The runs in one column that have the same result. */
 interface ResultGroup {

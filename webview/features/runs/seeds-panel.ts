@@ -12,11 +12,11 @@ import { LitElement, html, nothing, svg } from 'lit';
 import type { TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { HeldRow, SeedsResult, SeedsState, StatRow } from '../../../src/rpc/seeds';
-import { grouped, groupedCountText } from '../../../src/base/count';
-import { formatTime } from '../../../src/base/time';
+import { grouped, groupedCountText } from '../../../src/base/wording/count';
+import { formatTime } from '../../../src/base/wording/time';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { seedsStyles } from './seeds-styles';
 
 const MAX_RUNS = 100_000;

@@ -5,7 +5,7 @@ import type { SeedsState, SeedsRequest } from '../../../src/rpc/seeds';
 import './seeds-panel';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
-import { grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/wording/count';
 
 export interface SeedsPane {
   template(): TemplateResult;

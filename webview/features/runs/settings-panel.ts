@@ -17,7 +17,7 @@ import type { Setting, SettingsPage, SettingsSection } from '../../../src/rpc/se
 import { glyph } from '../../ui/glyphs';
 import { withInlineCode } from '../../ui/inline-code';
 import { panelStyles } from '../../ui/panel-styles';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { settingsStyles } from '../../ui/form-styles';
 
 export class SettingsPanel extends LitElement {

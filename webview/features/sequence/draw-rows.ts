@@ -1,5 +1,5 @@
 /** Moves Mermaid's messages, notes and frames to their planned places, and adds the signs of each row. */
-import { addTo } from '../../../src/base/collections';
+import { addTo } from '../../../src/base/structures/collections';
 import type { ArrowRow, NoteRow, RunRows } from '../../../src/diagram/content/sequence/rows';
 import { CROSS, DIAL, ENVELOPE } from '../../../src/diagram/frame/glyphs';
 import { BAR_PX, drawPeriods } from './draw-periods';

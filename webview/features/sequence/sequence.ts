@@ -1,7 +1,7 @@
 /** Controller of the sequence diagram. It requests the source of the visible events, and maps its lines to steps. */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
-import { grouped } from '../../../src/base/count';
+import { grouped } from '../../../src/base/wording/count';
 import type { Row } from '../../../src/diagram/content/sequence/rows';
 import { eventOfRow, rowCount, rowsBefore } from '../../../src/diagram/structure/rows';
 import type { Requests } from '../../../src/rpc/messages';

@@ -1,5 +1,5 @@
 /** Creates and updates SVG elements. */
-import { isolateRtl } from '../../../src/base/bidi';
+import { isolateRtl } from '../../../src/base/wording/bidi';
 import { LINE_PX } from './layout/metrics';
 import type { Box } from './layout/metrics';
 

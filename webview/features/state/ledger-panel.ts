@@ -23,8 +23,8 @@ import { glyph } from '../../ui/glyphs';
 import type { Glyph } from '../../ui/glyphs';
 import { ledgerStyles } from './ledger-styles';
 import { panelStyles } from '../../ui/panel-styles';
-import { truncatedLine } from '../../../src/base/text';
-import { grouped } from '../../../src/base/count';
+import { truncatedLine } from '../../../src/base/wording/text';
+import { grouped } from '../../../src/base/wording/count';
 import { stepLabel } from '../../ui/step-label';
 
 /** With more members than this, only the tooltip of a vote has its name. */

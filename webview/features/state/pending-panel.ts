@@ -17,10 +17,10 @@ import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import type { Glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
-import { truncatedLine } from '../../../src/base/text';
-import { grouped } from '../../../src/base/count';
+import { truncatedLine } from '../../../src/base/wording/text';
+import { grouped } from '../../../src/base/wording/count';
 import { stepLabel } from '../../ui/step-label';
-import { formatTime } from '../../../src/base/time';
+import { formatTime } from '../../../src/base/wording/time';
 
 export class PendingPanel extends LitElement {
   static override properties = {

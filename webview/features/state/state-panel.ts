@@ -28,7 +28,7 @@ import type { BrokenFields } from '../checks/invariants-list';
 import { glyph } from '../../ui/glyphs';
 import { panelStyles } from '../../ui/panel-styles';
 import { stateStyles } from './state-styles';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { valuesEqual } from '../../ui/value-diff';
 import '../../ui/value-tree';
 

@@ -4,7 +4,7 @@
  */
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import type { SeedsState } from '../../../src/rpc/seeds';
 import { createPerspective } from '../../features/causality/perspective';
 import { executionOffer, showsAllBranches } from '../../features/causality/whole-diagram';

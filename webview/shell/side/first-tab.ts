@@ -5,7 +5,7 @@
 import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import { editionOf } from '../../../src/base/edition';
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { isNodeView } from '../../../src/diagram/scene/viewpoint';
 import type { PinnedNote, QuotedPassages, SectionAbout } from '../../../src/rpc/messages';
 import { nameNote } from '../../../src/rpc/named-note';

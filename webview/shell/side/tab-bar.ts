@@ -1,7 +1,7 @@
 /** The row of tabs in the side area, and their panels. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { countText, grouped } from '../../../src/base/count';
+import { countText, grouped } from '../../../src/base/wording/count';
 import { showsVerdicts, verdictsIcon } from '../../features/checks/verdicts';
 import { showsSpans } from '../../store/view/side-tabs';
 import type { SideTabs } from '../../store/view/side-tabs';

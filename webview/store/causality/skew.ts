@@ -1,8 +1,8 @@
 /** Compares the wall clocks of two selected lanes at each step. */
 import { describeSkew } from '../../../src/trace/clocks/skew';
 import type { ClockAt } from '../../../src/trace/clocks/skew';
-import { truncatedLine } from '../../../src/base/text';
-import { formatTime } from '../../../src/base/time';
+import { truncatedLine } from '../../../src/base/wording/text';
+import { formatTime } from '../../../src/base/wording/time';
 import type { ClockStore } from './clocks';
 import type { Store } from '../store';
 import { isTimed } from '../run/event-labels';

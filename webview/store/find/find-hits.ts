@@ -2,8 +2,8 @@
  * The matches of a search so far, stored as a sorted list for counting and navigation, and as one byte per event for
  * lookups while drawing. A node's perspective excludes the matches that the node cannot know.
  */
-import { createIntList } from '../../../src/base/int-list';
-import type { IntList } from '../../../src/base/int-list';
+import { createIntList } from '../../../src/base/structures/int-list';
+import type { IntList } from '../../../src/base/structures/int-list';
 import type { Viewpoint } from '../../../src/diagram/scene/viewpoint';
 import type { Store } from '../store';
 

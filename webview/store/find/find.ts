@@ -5,7 +5,7 @@
 import type { Requests } from '../../../src/rpc/messages';
 import type { FindProblem } from '../../../src/trace/find/parse';
 import type { Vocabulary } from '../../../src/trace/find/vocabulary';
-import type { IntList } from '../../../src/base/int-list';
+import type { IntList } from '../../../src/base/structures/int-list';
 import { createFindFilter } from './find-filter';
 import { createFindHits } from './find-hits';
 import { createFindQuery } from './find-query';

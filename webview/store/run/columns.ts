@@ -5,7 +5,7 @@
  * Each chunk is indexed once on arrival, in linear time. A million events cost a fraction of a second, spread over the
  * load.
  */
-import { createIntList } from '../../../src/base/int-list';
+import { createIntList } from '../../../src/base/structures/int-list';
 import type { ColumnsChunk } from '../../../src/rpc/messages';
 import { unpackColumns } from '../../../src/rpc/packed-columns';
 import { createDeliveryIndex } from '../../../src/trace/delivery';

@@ -2,11 +2,11 @@
  * Index over the ghost, the run before the last edit: how each event has changed, which events were removed, and where
  * the differences are. It is built once, and each range query is a binary search.
  */
-import { firstWhere } from '../../../src/base/binary-search';
+import { firstWhere } from '../../../src/base/structures/binary-search';
 import { isDifference } from '../../../src/trace/compare/merged';
 import type { Ghost } from '../../../src/trace/compare/ghost';
-import { createIntList } from '../../../src/base/int-list';
-import type { IntList } from '../../../src/base/int-list';
+import { createIntList } from '../../../src/base/structures/int-list';
+import type { IntList } from '../../../src/base/structures/int-list';
 
 export interface GhostView {
   readonly ghost: Ghost;

@@ -1,9 +1,9 @@
 /** In a comparison, the run that each event belongs to, and where the differences start. Empty for a single run. */
-import { grown } from '../../../src/base/collections';
+import { grown } from '../../../src/base/structures/collections';
 import type { ColumnsChunk } from '../../../src/rpc/messages';
 import { isDifference } from '../../../src/trace/compare/merged';
-import { createIntList } from '../../../src/base/int-list';
-import type { IntList } from '../../../src/base/int-list';
+import { createIntList } from '../../../src/base/structures/int-list';
+import type { IntList } from '../../../src/base/structures/int-list';
 
 export interface Origins {
   /** Returns the event's index in ORIGINS; 0 in a single run. */

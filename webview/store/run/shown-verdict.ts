@@ -1,5 +1,5 @@
 /** The complete verdict of a what-if, for the result bar and for a screen reader. */
-import { truncatedLine } from '../../../src/base/text';
+import { truncatedLine } from '../../../src/base/wording/text';
 import type { Ghost } from '../../../src/trace/compare/ghost';
 import type { ResultBar } from '../../../src/trace/compare/stated-outcome';
 

@@ -1,6 +1,6 @@
 /** The violations that the slider and the minimap mark: all but those that a longer run resolves. */
-import { createIntList } from '../../../src/base/int-list';
-import type { IntList } from '../../../src/base/int-list';
+import { createIntList } from '../../../src/base/structures/int-list';
+import type { IntList } from '../../../src/base/structures/int-list';
 import type { Run } from '../store';
 
 export function unresolvedViolations({ columns: { violations }, resolved }: Run): IntList {

@@ -1,8 +1,8 @@
 /** The caption of the current step, for the side area and for screen readers. */
-import { clockTime } from '../../../src/base/clock-time';
-import { formatDuration } from '../../../src/base/duration';
-import { stepCounter } from '../../../src/base/step-counter';
-import { formatTime } from '../../../src/base/time';
+import { clockTime } from '../../../src/base/wording/clock-time';
+import { formatDuration } from '../../../src/base/wording/duration';
+import { stepCounter } from '../../../src/base/wording/step-counter';
+import { formatTime } from '../../../src/base/wording/time';
 import { eventSentence } from '../../../src/diagram/labels/event-labels';
 import { roundedTime } from '../../../src/diagram/content/row-times';
 import { shownSentence } from '../../../src/diagram/content/sentence';

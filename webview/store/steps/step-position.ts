@@ -2,7 +2,7 @@
 import { isNodeView } from '../../../src/diagram/scene/viewpoint';
 import { markOf } from '../../../src/diagram/structure/moments';
 import { rowCount, rowsBefore } from '../../../src/diagram/structure/rows';
-import type { StepPosition } from '../../../src/base/step-counter';
+import type { StepPosition } from '../../../src/base/wording/step-counter';
 import { KIND } from '../../../src/trace/trace';
 import type { Store } from '../store';
 

@@ -1,5 +1,5 @@
 /** Navigation in a trace: the target of each move, and how the current step is found again after an edit. */
-import { firstWhere } from '../../../src/base/binary-search';
+import { firstWhere } from '../../../src/base/structures/binary-search';
 import { ORIGIN } from '../../../src/trace/compare/merged';
 import { eventOfRow, isHidden, nearestVisible, rowCount, rowsBefore } from '../../../src/diagram/structure/rows';
 import type { Rows } from '../../../src/diagram/structure/rows';
@@ -8,7 +8,7 @@ import type { Moments } from '../../../src/diagram/structure/moments';
 import { KIND } from '../../../src/trace/trace';
 import type { DocumentInfo } from '../../../src/rpc/messages';
 import type { ViewColumns } from '../run/columns';
-import type { IntList } from '../../../src/base/int-list';
+import type { IntList } from '../../../src/base/structures/int-list';
 
 export type Move =
   | 'first'

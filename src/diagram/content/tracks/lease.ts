@@ -6,13 +6,13 @@
  * is held, and a serial number that a lease shares with its renewals. Its texts are the label and, if the label
  * identifies the lease by its holder or its number, the lease's name.
  */
-import { firstWhere } from '../../../base/binary-search';
+import { firstWhere } from '../../../base/structures/binary-search';
 import type { RowAxis } from '../../structure/row-axis';
 import type { Changes, EmitChange } from '../../../trace/state/track-changes';
 import { fieldOf, maySetFields, textOf } from '../../../trace/state/state-fields';
 import { KIND } from '../../../trace/trace';
 import type { Columns, EventDetail, EventDetails, LeaseShow, Plain, Trace } from '../../../trace/trace';
-import { formatTime } from '../../../base/time';
+import { formatTime } from '../../../base/wording/time';
 import { isTimed } from '../../scene/scene';
 import type { Scene } from '../../scene/scene';
 import type { Period, Track } from './track';

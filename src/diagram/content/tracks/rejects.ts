@@ -7,7 +7,7 @@
  * change of a state `field`. `value` is a path in the request's body or, with `field`, in the state. `against` is a
  * path in the state. `unit: 'us'` formats both as times.
  */
-import { formatTime } from '../../../base/time';
+import { formatTime } from '../../../base/wording/time';
 import { bodyOf, stateValues } from '../../../trace/figures/reader';
 import { member } from '../../../trace/figures/values';
 import { fillTemplate, valueAtPath } from '../../../trace/labels/phrases';

@@ -5,8 +5,8 @@
  */
 import { readRoles } from '../../../trace/periods/roles';
 import type { Changes } from '../../../trace/state/track-changes';
-import { clockTime } from '../../../base/clock-time';
-import { formatTime } from '../../../base/time';
+import { clockTime } from '../../../base/wording/clock-time';
+import { formatTime } from '../../../base/wording/time';
 import { KIND } from '../../../trace/trace';
 import type { EventDetails } from '../../../trace/trace';
 import { markAt } from '../calls';

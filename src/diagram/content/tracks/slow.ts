@@ -1,7 +1,7 @@
 /** A block while a node is slow. The value is the slowdown factor. No node in the run can observe it directly. */
 import type { EmitChange } from '../../../trace/state/track-changes';
 import { slowFactorOf } from '../../../trace/legacy-facts';
-import { formatTime } from '../../../base/time';
+import { formatTime } from '../../../base/wording/time';
 import { KIND } from '../../../trace/trace';
 import type { EventDetail, EventDetails, Trace } from '../../../trace/trace';
 import { isTimed } from '../../scene/scene';

@@ -5,8 +5,8 @@
  * Local times in different zones differ by a multiple of 15 minutes, which is removed first. The remaining skew is
  * corrected by the minimum that restores causality.
  */
-import { addTo } from '../../../base/collections';
-import { formatTime } from '../../../base/time';
+import { addTo } from '../../../base/structures/collections';
+import { formatTime } from '../../../base/wording/time';
 import { minimalSkew, shiftClocks, shiftNotes } from '../../events/clock-skew';
 import type { ReadContext } from '../../io/reader';
 import { mayHaveEarlierCause, pairLogMessages, silentSince } from './messages';

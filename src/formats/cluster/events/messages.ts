@@ -1,5 +1,5 @@
 /** Pairs the sends and arrivals that the rules found, and adds the sends that only their arrival proves. */
-import { firstWhere } from '../../../base/binary-search';
+import { firstWhere } from '../../../base/structures/binary-search';
 import { pairMessages } from '../../events/pairing';
 import type { Pairs } from '../../events/pairing';
 import { UNKNOWN_NODE, isRawSendOrDelivery } from '../../events/raw-event';

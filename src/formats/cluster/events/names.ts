@@ -2,8 +2,8 @@
  * Joins the names of a node: its file, its ids and its addresses. A name can pass to another node, as the address of a
  * pod does, so each claim to a name has a time.
  */
-import { firstWhere } from '../../../base/binary-search';
-import { addTo } from '../../../base/collections';
+import { firstWhere } from '../../../base/structures/binary-search';
+import { addTo } from '../../../base/structures/collections';
 import { createNodeNames } from '../../logs/node-names';
 import type { NodeLog } from '../lines/node-logs';
 import type { Hit } from '../lines/scan';

@@ -2,7 +2,7 @@
  * Removes most unmatched lines from long logs, for a report without a diagram. Such lines only show when a node was
  * running, so the report needs those near a matched line of any node, and those that bound a silence.
  */
-import { firstWhere } from '../../../base/binary-search';
+import { firstWhere } from '../../../base/structures/binary-search';
 import { UNMATCHED } from './interpret';
 import type { NodeLog } from '../lines/node-logs';
 import type { Run } from '../run';

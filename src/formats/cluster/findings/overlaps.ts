@@ -3,7 +3,7 @@
  * 1. An old leader overlaps with a new one only until its last line that only a running leader writes.
  * 2. Nodes that all start as leaders may be unrelated. They replicate the same data only if one has been a follower.
  */
-import { formatDuration } from '../../../base/duration';
+import { formatDuration } from '../../../base/wording/duration';
 import type { Facts, Finding } from './finding';
 import { endOf, stallAt } from '../leaders/leadership-end';
 import { isLaterTerm, lastAt, lastLineOf } from '../run';

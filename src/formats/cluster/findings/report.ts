@@ -1,7 +1,7 @@
 /** Builds the report of a run, and adds the events that show its findings. */
-import { clockTime } from '../../../base/clock-time';
-import { countText } from '../../../base/count';
-import { formatDuration, formatOffset } from '../../../base/duration';
+import { clockTime } from '../../../base/wording/clock-time';
+import { countText } from '../../../base/wording/count';
+import { formatDuration, formatOffset } from '../../../base/wording/duration';
 import type { ClusterReport, Leader } from '../../../trace/cluster/report';
 import { intervalsOf } from './episodes';
 import type { Facts, Finding } from './finding';

@@ -2,8 +2,8 @@
  * Words the lines that evidence.ts has chosen. A sentence names lines, their writers and the time between them. It says
  * “no matched line” instead of “no line”, and “repeatedly over 20 s” instead of “for 20 s”.
  */
-import { countText } from '../../../base/count';
-import { formatDuration } from '../../../base/duration';
+import { countText } from '../../../base/wording/count';
+import { formatDuration } from '../../../base/wording/duration';
 import { listText } from '../../../trace/labels/wording';
 import type { Change, Conduct, Context, Loss, Mark, TermChange, Vacancy } from './evidence';
 import type { Finding } from './finding';

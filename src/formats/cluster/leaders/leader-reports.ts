@@ -2,7 +2,7 @@
  * The rules for a line that names the leader, its term, or both. A report can confirm a leadership, add its term, move
  * its start, or add a leadership that no other line shows. Each `list` has one cluster's leaderships, in order of start.
  */
-import { firstWhere } from '../../../base/binary-search';
+import { firstWhere } from '../../../base/structures/binary-search';
 import { endOf } from './leadership-end';
 import { isAfterNotLeaderReport } from './not-leader-reports';
 import { addReportedLeadership } from './reported-leadership';

@@ -1,5 +1,5 @@
 /** Queries about the end of a leadership, and about the leader's last lines. */
-import { firstWhere } from '../../../base/binary-search';
+import { firstWhere } from '../../../base/structures/binary-search';
 import { indexAfter, isUntimed, lastAt } from '../run';
 import type { Leadership, LogEvent, Stall } from '../run';
 

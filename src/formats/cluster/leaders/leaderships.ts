@@ -1,5 +1,5 @@
 /** Completes the list of leaders with what the nodes report about each other, and groups it by cluster. */
-import { addTo } from '../../../base/collections';
+import { addTo } from '../../../base/structures/collections';
 import { isRawSendOrDelivery } from '../../events/raw-event';
 import { erasOf } from './eras';
 import { applyNamedReport, applyTermReport } from './leader-reports';

@@ -1,6 +1,6 @@
 /** Completes the times that lack a year or a date, so that all logs of a run share one calendar. */
-import { dateText } from '../../../base/clock-time';
-import { memoize } from '../../../base/memoize';
+import { dateText } from '../../../base/wording/clock-time';
+import { memoize } from '../../../base/structures/memoize';
 import { DEFAULT_YEAR, daysOf } from '../../io/timestamps';
 import type { Stream } from './scan';
 

@@ -2,7 +2,7 @@
  * Removes the lines that a backup has copied from the log of another node. Identical lines with the same time and
  * process id have one writer: the node whose process continues. In a copy, the next matched line is a start.
  */
-import { addTo } from '../../../base/collections';
+import { addTo } from '../../../base/structures/collections';
 import type { ReadContext } from '../../io/reader';
 import { indexAfter } from '../run';
 import type { Line } from './scan';

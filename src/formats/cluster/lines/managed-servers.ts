@@ -2,7 +2,7 @@
  * Joins the log of a manager with that of its server. A manager such as Patroni logs the role of its server, so two
  * separate logs would look like two leaders.
  */
-import { addTo } from '../../../base/collections';
+import { addTo } from '../../../base/structures/collections';
 import { nodeNamesOf } from '../../io/joined';
 import type { Line, Stream } from './scan';
 import type { Manager } from '../rules/select';

@@ -1,6 +1,6 @@
 /** Groups the streams of a run into one log per node, in time order. */
-import { addTo } from '../../../base/collections';
-import { formatDuration } from '../../../base/duration';
+import { addTo } from '../../../base/structures/collections';
+import { formatDuration } from '../../../base/wording/duration';
 import { nodeNamesOf, podOf, segmentsOf } from '../../io/joined';
 import type { ReadContext } from '../../io/reader';
 import { AMBIGUOUS_ZONES, offsetOf } from '../../logs/line-time';

@@ -1,6 +1,6 @@
 /** Reads the time of each line and applies the rules to it. */
-import { memoize } from '../../../base/memoize';
-import { decodeUtf8, encodeUtf8 } from '../../../base/utf8';
+import { memoize } from '../../../base/structures/memoize';
+import { decodeUtf8, encodeUtf8 } from '../../../base/files/utf8';
 import { textOf } from '../../io/stored';
 import type { StoredFile } from '../../io/stored';
 import { cleanLine } from '../../io/line-prefix';

@@ -1,5 +1,5 @@
 /** Splits a log that has the lines of several nodes: files that were concatenated, or processes that share one file. */
-import { addTo } from '../../../base/collections';
+import { addTo } from '../../../base/structures/collections';
 import type { ReadContext } from '../../io/reader';
 import { splitLoggerPrefix } from '../../io/line-prefix';
 import { namesIn } from '../../logs/writers';

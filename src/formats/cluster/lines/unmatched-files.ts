@@ -1,5 +1,5 @@
 /** Skips the files that are no logs of the cluster, such as Kubernetes' events or the log of a proxy. */
-import { countText } from '../../../base/count';
+import { countText } from '../../../base/wording/count';
 import type { ReadContext } from '../../io/reader';
 import type { StoredFile } from '../../io/stored';
 import { validExpression } from '../rules/expression';

@@ -2,8 +2,8 @@
  * Tests a line for many literals at once, to reject the lines that no rule can match. It reads the line in words of
  * four bytes. A literal of at least seven bytes covers a whole word, which is one of its first four 4-grams.
  */
-import { addTo } from '../../../base/collections';
-import { encodeUtf8, encodeUtf8Into } from '../../../base/utf8';
+import { addTo } from '../../../base/structures/collections';
+import { encodeUtf8, encodeUtf8Into } from '../../../base/files/utf8';
 import { MAX_CHARS } from './expression';
 import type { Expression } from './expression';
 

@@ -1,5 +1,5 @@
 /** Selects the patterns for a log: the user's, and the bundled one that its content indicates. */
-import { addTo } from '../../../base/collections';
+import { addTo } from '../../../base/structures/collections';
 import { headerOf } from '../../io/joined';
 import { textOf } from '../../io/stored';
 import type { StoredFile } from '../../io/stored';

@@ -1,5 +1,5 @@
 /** Removes what an export adds to each line of a program: the prefix of grep, stern or syslog, or a JSON envelope. */
-import { decodeUtf8 } from '../../../base/utf8';
+import { decodeUtf8 } from '../../../base/files/utf8';
 import { cleanLine, hasComposePrefixes, isLevel, splitContainerPrefix, splitLines } from '../../io/line-prefix';
 import { firstItems } from '../../logs/log-lines';
 

@@ -4,7 +4,7 @@
  */
 import { ConfigurationTarget, ProgressLocation, Uri, window, workspace } from 'vscode';
 import type { ExtensionContext, QuickPickItem } from 'vscode';
-import { portableName } from '../../../base/file-names';
+import { portableName } from '../../../base/files/file-names';
 import { writeVerified } from '../../write-file';
 import { openAsDiagram } from '../../recording/open-recording';
 import { quickPickItemOf } from '../trace-items';

@@ -3,7 +3,7 @@
  * use.
  */
 import { Uri, commands, env, window, workspace } from 'vscode';
-import { findMoved, foundText, notFoundText } from '../../../base/moved-file';
+import { findMoved, foundText, notFoundText } from '../../../base/files/moved-file';
 import { isSafeHref, puzzleIdOf } from '../../../notes/markdown/links';
 import { parseRunLocation } from '../../../notes/user/location';
 import { runLinkOf } from '../../../notes/user/run-link';

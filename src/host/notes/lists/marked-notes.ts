@@ -1,6 +1,6 @@
 /** The readers' notes in each chapter, and on each bundled scenario and its variants, for the marks in *Chapters*. */
 import type { ReaderNote } from '../../../notes/user/notes-file';
-import { addTo } from '../../../base/collections';
+import { addTo } from '../../../base/structures/collections';
 import { BUNDLED_PREFIX } from '../../../notes/user/notes-title';
 import { runName } from '../../../notes/user/run-name';
 import type { Gallery } from '../../../notes/course/gallery';

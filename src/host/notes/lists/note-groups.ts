@@ -1,5 +1,5 @@
 /** Groups the notes of *My Notes* by run, and each variant below its original. */
-import { addTo } from '../../../base/collections';
+import { addTo } from '../../../base/structures/collections';
 import type { Gallery } from '../../../notes/course/gallery';
 import { namesakeOf } from '../../../notes/course/namesake';
 import { pathOf } from '../../../notes/course/paths';

@@ -1,9 +1,9 @@
 /** The rows of the My Notes view. */
 import { ThemeIcon, TreeItem, TreeItemCollapsibleState, window, workspace } from 'vscode';
 import type { Uri } from 'vscode';
-import { withByline } from '../../../base/byline';
-import { addTo } from '../../../base/collections';
-import { countText } from '../../../base/count';
+import { withByline } from '../../../base/wording/byline';
+import { addTo } from '../../../base/structures/collections';
+import { countText } from '../../../base/wording/count';
 import { CHAPTERS, chapterLabel } from '../../../notes/course/chapters';
 import { omissionWarning } from '../../../notes/user/notes-owner';
 import { searchableNote } from '../../../notes/search/note-sections';

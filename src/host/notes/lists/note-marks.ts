@@ -4,8 +4,8 @@
  */
 import { Disposable, Uri, window } from 'vscode';
 import type { TreeItem } from 'vscode';
-import { notesByAuthors } from '../../../base/byline';
-import type { Attributed } from '../../../base/byline';
+import { notesByAuthors } from '../../../base/wording/byline';
+import type { Attributed } from '../../../base/wording/byline';
 import { predecessorOf } from '../../../notes/course/successors';
 import { notesIndex } from '../../documents/notes-index';
 import type { Host } from '../../host';

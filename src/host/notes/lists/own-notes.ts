@@ -1,7 +1,7 @@
 /** Collects the notes of the whole workspace, for the search and the My Notes view. */
 import type { Uri } from 'vscode';
-import { isOwnNote } from '../../../base/link-note';
-import { memoize } from '../../../base/memoize';
+import { isOwnNote } from '../../../base/wording/link-note';
+import { memoize } from '../../../base/structures/memoize';
 import type { NoteLocation } from '../../../notes/user/location-heading';
 import { inDateOrder, pinOf } from '../../../notes/user/pins';
 import { find } from '../../../trace/match';

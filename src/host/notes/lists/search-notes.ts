@@ -4,7 +4,7 @@
  */
 import { workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
-import { memoizeLoad } from '../../../base/memoize';
+import { memoizeLoad } from '../../../base/structures/memoize';
 import { lookUpFigures, missingTexts } from '../../../notes/book/look-up';
 import type { BookMatch } from '../../../notes/book/look-up';
 import type { Gallery } from '../../../notes/course/gallery';

@@ -1,7 +1,7 @@
 /** The variants in the *Notes* tab of a scenario. A lesson also lists the run that it replaces, if that has notes. */
 import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
-import { notesByAuthors } from '../../../base/byline';
+import { notesByAuthors } from '../../../base/wording/byline';
 import { predecessorOf } from '../../../notes/course/successors';
 import { hasCopyName } from '../../../notes/user/identical-notes';
 import { folderOf, runName } from '../../../notes/user/run-name';

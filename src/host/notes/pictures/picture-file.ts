@@ -1,6 +1,6 @@
 /** Finds, reads and writes the SVG files of inserted diagrams. */
 import type { Uri } from 'vscode';
-import { portableName } from '../../../base/file-names';
+import { portableName } from '../../../base/files/file-names';
 import {
   hasMergeConflict,
   losesReaderNotes,

@@ -1,7 +1,7 @@
 /** *Refresh Diagrams in This File*. */
 import { ProgressLocation, window, workspace } from 'vscode';
 import type { Uri } from 'vscode';
-import { countText } from '../../../base/count';
+import { countText } from '../../../base/wording/count';
 import { errorMessage } from '../../../base/problem';
 import { picturesIn } from '../../../notes/user/inserted-picture';
 import { hasStudyLanguage } from '../../documents/study-choices';

@@ -1,9 +1,9 @@
 /** Asks before a remark is inserted that is private, or that the user may have edited or deleted in the study notes. */
 import { window } from 'vscode';
 import type { Memento, Uri } from 'vscode';
-import { countText } from '../../../base/count';
+import { countText } from '../../../base/wording/count';
 import { fingerprintOf } from '../../../base/hash';
-import { truncatedLine } from '../../../base/text';
+import { truncatedLine } from '../../../base/wording/text';
 import type { Remark, RemarkStatus } from '../../../notes/user/inserted-remarks';
 import { nameOf } from '../../files';
 

@@ -3,7 +3,7 @@
  * index.
  */
 import { commands } from 'vscode';
-import { memoizeLoad } from '../../../base/memoize';
+import { memoizeLoad } from '../../../base/structures/memoize';
 import type { Gallery } from '../../../notes/course/gallery';
 import { GLOSSARY_PAGE } from '../../../notes/markdown/anchors';
 import { previewNotes } from '../../../notes/markdown/preview';

@@ -1,5 +1,5 @@
 /** Builds a chapter's summary from the reader's progress and the notes in the workspace. */
-import { bylineOf } from '../../../base/byline';
+import { bylineOf } from '../../../base/wording/byline';
 import { pathSectionOf, sectionTitle } from '../../../notes/book/path-sections';
 import { CHAPTERS, chapterName } from '../../../notes/course/chapters';
 import { shortNameOf } from '../../../notes/course/contents';

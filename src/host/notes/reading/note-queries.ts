@@ -1,7 +1,7 @@
 /** Handles a view's queries about the bundled notes, which also serve scenarios in the workspace. */
 import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
-import { baseName } from '../../../base/relative-path';
+import { baseName } from '../../../base/files/relative-path';
 import { findModel } from '../../../models/registry';
 import { GLOSSARY_PAGE } from '../../../notes/markdown/anchors';
 import { shortNameOf } from '../../../notes/course/contents';

@@ -1,6 +1,6 @@
 /** Keeps each notes file with the run that it had before files were moved. */
 import { Uri } from 'vscode';
-import { foldedPath } from '../../../base/file-names';
+import { foldedPath } from '../../../base/files/file-names';
 import { createOwnerRule, mayName } from '../../../notes/user/notes-owner';
 import type { OwnerRule, WorkspaceFiles } from '../../../notes/user/notes-owner';
 import { BUNDLED_PREFIX, storedRunTitle, titleLink, withTitleLink } from '../../../notes/user/notes-title';

@@ -1,6 +1,6 @@
 /** Resolves the figures of study notes to the scenarios that they show. */
 import type { Uri } from 'vscode';
-import { baseName } from '../../../base/relative-path';
+import { baseName } from '../../../base/files/relative-path';
 import type { Gallery } from '../../../notes/course/gallery';
 import type { FigureSource } from '../../../notes/matching/figures';
 import { parseBlock } from '../../../notes/user/block';

@@ -5,8 +5,8 @@
 import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import { byEdition } from '../../../base/edition';
-import { memoize } from '../../../base/memoize';
-import { baseName } from '../../../base/relative-path';
+import { memoize } from '../../../base/structures/memoize';
+import { baseName } from '../../../base/files/relative-path';
 import { repairText } from '../../../notes/encoding/repair';
 import type { RepairedText } from '../../../notes/encoding/repair';
 import type { Gallery } from '../../../notes/course/gallery';

@@ -1,7 +1,7 @@
 /** The “Assert …” commands add what the run shows to the scenario's expectations, in one edit. Loaded on first use. */
 import { window } from 'vscode';
 import type { Gesture } from '../../../scenario/edit/gesture';
-import { plainText } from '../../../base/text';
+import { plainText } from '../../../base/wording/text';
 import type { Changes } from '../changes/changes';
 import { SCENARIO_EDITOR } from '../../open';
 import type { View } from '../../view/views';

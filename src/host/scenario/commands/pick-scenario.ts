@@ -1,7 +1,7 @@
 /** “Open Scenario…”: lists the scenarios and traces of the workspace and the bundled scenarios, and searches them. */
 import { workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
-import { baseName } from '../../../base/relative-path';
+import { baseName } from '../../../base/files/relative-path';
 import { chapterLabel, chaptersOf } from '../../../notes/course/chapters';
 import type { Gallery, GalleryScenario } from '../../../notes/course/gallery';
 import { isOnPath } from '../../../notes/course/paths';

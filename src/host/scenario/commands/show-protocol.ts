@@ -1,7 +1,7 @@
 /** “Show Protocol”: a model's generated documentation page. */
 import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
-import { baseName } from '../../../base/relative-path';
+import { baseName } from '../../../base/files/relative-path';
 import type { Model } from '../../../kernel/api/model';
 import { MODELS } from '../../../models/registry';
 import { modelPage } from '../../../scenario/language/model-page';

@@ -1,5 +1,5 @@
 /** Parses and runs a scenario of the workspace that has no editor. */
-import { truncatedLine } from '../../../base/text';
+import { truncatedLine } from '../../../base/wording/text';
 import type { VariantOutcome } from '../../../rpc/variants';
 import type { Scenario } from '../../../scenario/scenario';
 import { eventCaption } from '../../../trace/labels/caption';

@@ -2,7 +2,7 @@
  * The content of a kept what-if. It depends only on the original scenario and the changed one, and not on the author,
  * the time or the gestures, so two members who keep the same what-if write the same file. Independent of VS Code.
  */
-import { truncateText } from '../../../base/text';
+import { truncateText } from '../../../base/wording/text';
 import { ruleFor } from '../../../notes/user/event-rule';
 import { asChangedRun, changedTitle } from '../../../scenario/changed-run';
 import { withCanonicalOrder, withCanonicalSettings } from '../../../scenario/edit/canonical';

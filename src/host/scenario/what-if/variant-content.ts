@@ -1,5 +1,5 @@
 /** The text and the name of a variant's file. Independent of VS Code. */
-import { linkNoteText } from '../../../base/link-note';
+import { linkNoteText } from '../../../base/wording/link-note';
 import { createDigest } from '../../../base/hash';
 import { linkPath, markdownText } from '../../../notes/markdown/markdown-text';
 import { BUNDLED_PREFIX } from '../../../notes/user/notes-title';

@@ -2,7 +2,7 @@
  * Execution: a transaction is applied when all its dependencies are committed, and those with earlier timestamps are
  * applied.
  */
-import { appended, withEntries } from '../../../base/persistent';
+import { appended, withEntries } from '../../../base/structures/persistent';
 import { txnLookup, unapplied } from './lookup';
 import { broadcast, isBefore, isCommitted, requestOf } from './state';
 import type { ReplicaContext, Timestamp, TxnRecord, TxnRequest, Values } from './state';

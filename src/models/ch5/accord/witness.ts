@@ -1,5 +1,5 @@
 /** The replica's side of consensus: its votes on PreAccept, Accept and Recover. */
-import { withEntry } from '../../../base/persistent';
+import { withEntry } from '../../../base/structures/persistent';
 import { conflicting, updateIndex } from './lookup';
 import { isBefore, isCommitted, isSame, latest } from './state';
 import type { RecoveryInfo, ReplicaContext, Timestamp, TxnRecord, TxnRequest, Vote } from './state';

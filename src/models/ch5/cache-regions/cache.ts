@@ -2,7 +2,7 @@
  * A look-aside cache: it stores what web servers fill in until the key is invalidated. Entries have no TTL, because
  * expiry would only mask stale entries.
  */
-import { withEntry, withoutEntry } from '../../../base/persistent';
+import { withEntry, withoutEntry } from '../../../base/structures/persistent';
 import type { Message, Process, Timer } from '../../../kernel/api/process';
 import type { CacheContext, CacheState, Messages, Params } from './state';
 

@@ -1,5 +1,5 @@
 /** The first database is the leader. The others replicate its log, and can invalidate the caches of their regions. */
-import { appended } from '../../../base/persistent';
+import { appended } from '../../../base/structures/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import { appendMissing, byKey, byWrite } from '../../parts/log';
 import { inRegion } from './state';

@@ -1,7 +1,7 @@
 /**
  * A server of the chain receives updates from its predecessor and forwards them to its successor. The tail responds.
  */
-import { appended, withoutFirst } from '../../../base/persistent';
+import { appended, withoutFirst } from '../../../base/structures/persistent';
 import type { Process } from '../../../kernel/api/process';
 import type { TimerOf } from '../../parts/handler-types';
 import { byRequest } from './state';

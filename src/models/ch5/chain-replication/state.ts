@@ -1,5 +1,5 @@
 /** Parameters, messages and node states of chain replication. */
-import { indexBy } from '../../../base/list-index';
+import { indexBy } from '../../../base/structures/list-index';
 import type { ParamValues } from '../../../kernel/api/model';
 import type { Context, EmptyBody } from '../../../kernel/api/process';
 import type { Calls } from '../../parts/calls';

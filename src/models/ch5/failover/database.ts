@@ -5,8 +5,8 @@
  * Each new leader starts an epoch. Messages from older epochs are rejected. A database that rejoins from an older epoch
  * truncates its log where it diverges from the leader's, as PostgreSQL's pg_rewind does at the fork of a timeline.
  */
-import { maxBy, sumBy } from '../../../base/list-index';
-import { appended } from '../../../base/persistent';
+import { maxBy, sumBy } from '../../../base/structures/list-index';
+import { appended } from '../../../base/structures/persistent';
 import type { Process } from '../../../kernel/api/process';
 import { appendMissing, byKey, byWrite, findLastPosition } from '../../parts/log';
 import { divergencePoint, forksOf } from './history';

@@ -1,6 +1,6 @@
 /** Durability guarantees for committed, acknowledged and consumed records. */
-import { indexBy } from '../../../base/list-index';
-import { startsWith } from '../../../base/persistent';
+import { indexBy } from '../../../base/structures/list-index';
+import { startsWith } from '../../../base/structures/persistent';
 import type { Plain } from '../../../base/plain';
 import type { Invariant, Monitor, NodeView, OperationView, WorldView } from '../../../kernel/api/model';
 import { lostWriteFinder, missingOperationFinder } from '../../parts/lost-writes';

@@ -6,7 +6,7 @@
  * that has not caught up for `lagTimeMax` is removed from the ISR. The check runs twice in that period, so the removal
  * can take up to 1.5 times as long.
  */
-import { appended } from '../../../base/persistent';
+import { appended } from '../../../base/structures/persistent';
 import { byWrite } from '../../parts/log';
 import { epochEndOffset, epochStartOffset, writeLog } from './log';
 import { isImplicitChange, partitionEpochOf } from './partition-epoch';

@@ -1,5 +1,5 @@
 /** A broker's replica of the partition's log. An offset counts the records before it. */
-import { indexBy } from '../../../base/list-index';
+import { indexBy } from '../../../base/structures/list-index';
 import { findLastPosition } from '../../parts/log';
 import type { BrokerContext, Entry } from './state';
 

@@ -5,7 +5,7 @@
  * A flush covers the entries appended before it started. Unflushed entries are never shipped; otherwise a standby could
  * have an entry that the primary lost in a crash.
  */
-import { appended } from '../../../base/persistent';
+import { appended } from '../../../base/structures/persistent';
 import type { Message } from '../../../kernel/api/process';
 import { byWrite } from '../../parts/log';
 import { WAL } from './state';

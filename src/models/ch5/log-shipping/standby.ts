@@ -4,7 +4,7 @@
  * As in PostgreSQL, one process writes and flushes, so entries that arrive during a flush wait. Another process applies
  * the flushed entries. Its progress is reported immediately only if commits wait for it.
  */
-import { appended } from '../../../base/persistent';
+import { appended } from '../../../base/structures/persistent';
 import type { Message } from '../../../kernel/api/process';
 import { appendMissing } from '../../parts/log';
 import { flush } from './primary';

@@ -1,7 +1,7 @@
 /**
  * A leader accepts the writes of its data centre, acknowledges them immediately, and replicates them asynchronously.
  */
-import { appended, entriesOf, withEntry } from '../../../base/persistent';
+import { appended, entriesOf, withEntry } from '../../../base/structures/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import { covers, mergeVectors } from '../../parts/versions';
 import { isLater, mergeEntry, typeMismatch, valueToWrite, visibleValue } from './merge';

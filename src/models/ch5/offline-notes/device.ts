@@ -1,5 +1,5 @@
 /** A device applies edits to its local copy immediately, even when offline, and syncs with the server when it can. */
-import { appended, withEntries } from '../../../base/persistent';
+import { appended, withEntries } from '../../../base/structures/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import type { OperationOf } from '../../parts/handler-types';
 import { applyChange, partOf, visibleFields } from './merge';

@@ -4,7 +4,7 @@
  * A change lists the versions that its author had seen, its `base`. Any other version is concurrent and causes a
  * conflict. Clocks matter only with last write wins.
  */
-import { withEntry } from '../../../base/persistent';
+import { withEntry } from '../../../base/structures/persistent';
 
 export type Merge = 'last-write' | 'keep-both' | 'three-way';
 

@@ -1,6 +1,6 @@
 /** The server orders the changes of all devices and merges them. Devices adopt its result. */
-import { indexBy } from '../../../base/list-index';
-import { appended } from '../../../base/persistent';
+import { indexBy } from '../../../base/structures/list-index';
+import { appended } from '../../../base/structures/persistent';
 import type { Context, Message, Process } from '../../../kernel/api/process';
 import { applyChange, conflictsIn, conflictsOf } from './merge';
 import type { Change, Notes } from './merge';

@@ -1,5 +1,5 @@
 /** Parameters, messages and node states of the offline notes. */
-import { indexBy } from '../../../base/list-index';
+import { indexBy } from '../../../base/structures/list-index';
 import type { ParamValues } from '../../../kernel/api/model';
 import type { Context } from '../../../kernel/api/process';
 import type { Change, Notes } from './merge';

@@ -2,7 +2,7 @@
  * A client coordinates its own reads and writes: it sends to all replicas of the key and returns when a quorum has
  * responded. With `writeBack`, a read then waits until w replicas have its result (Attiya, Bar-Noy and Dolev, 1995).
  */
-import { withEntry, withoutEntry } from '../../../base/persistent';
+import { withEntry, withoutEntry } from '../../../base/structures/persistent';
 import type { Message, Process, Timer } from '../../../kernel/api/process';
 import type { OperationOf } from '../../parts/handler-types';
 import {

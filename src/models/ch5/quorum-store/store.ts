@@ -1,5 +1,5 @@
 /** The write path of a replica, shared by client writes, read repair, hinted handoff and anti-entropy. */
-import { withEntries } from '../../../base/persistent';
+import { withEntries } from '../../../base/structures/persistent';
 import { mergeSiblings, versionOf, visibleValue } from './state';
 import type { Entries, ReplicaContext, Siblings } from './state';
 

@@ -1,5 +1,5 @@
 /** The leader orders the writes and replicates them asynchronously. Followers apply them in that order. */
-import { appended, withEntry } from '../../../base/persistent';
+import { appended, withEntry } from '../../../base/structures/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import { byKey, byWrite } from '../../parts/log';
 import type { Entry, Messages, Params, ReplicaContext, ReplicaState } from './state';

@@ -1,5 +1,5 @@
 /** The lock manager of the shared-disk architecture grants one machine at a time the right to modify the block. */
-import { appended, withoutFirst } from '../../../base/persistent';
+import { appended, withoutFirst } from '../../../base/structures/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import type { LocksContext, LocksState, Messages, Params } from './state';
 

@@ -1,5 +1,5 @@
 /** A request uses a CPU and then a disk. The architecture determines where these are and how many there are. */
-import { withEntry } from '../../../base/persistent';
+import { withEntry } from '../../../base/structures/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import type { TimerOf } from '../../parts/handler-types';
 import { hashOf } from '../../parts/hash';

@@ -1,5 +1,5 @@
 /** CPUs and disks as queueing stations: each serves one job at a time, and the other jobs wait in FIFO order. */
-import { appended, withoutFirst } from '../../../base/persistent';
+import { appended, withoutFirst } from '../../../base/structures/persistent';
 import { ln } from '../../../kernel/exact-math';
 import type { Job, MachineContext } from './state';
 

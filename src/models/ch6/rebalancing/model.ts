@@ -7,7 +7,7 @@
  * (§6.2); the central planner is specific to this model. Keys are only counted here. For requests during a move, see
  * the model `slot-migration`.
  */
-import { countText } from '../../../base/count';
+import { countText } from '../../../base/wording/count';
 import type { Invariant, Model, Setup, WorldView } from '../../../kernel/api/model';
 import { delivered } from '../../parts/evidence';
 import { node, planner } from './processes';

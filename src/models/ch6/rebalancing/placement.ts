@@ -1,5 +1,5 @@
 /** Three strategies that map keys to nodes. They are pure functions, so moves can be counted without a simulation. */
-import { firstWhere } from '../../../base/binary-search';
+import { firstWhere } from '../../../base/structures/binary-search';
 import { hashOf } from '../../parts/hash';
 
 /** Number of positions on the ring: 2³². */

@@ -1,5 +1,5 @@
 /** A client sends each request to the shards that it needs, and waits for all of them. */
-import { withEntry, withoutEntry } from '../../../base/persistent';
+import { withEntry, withoutEntry } from '../../../base/structures/persistent';
 import type { Message, Process, Timer } from '../../../kernel/api/process';
 import type { OperationOf } from '../../parts/handler-types';
 import { shardOf } from './state';

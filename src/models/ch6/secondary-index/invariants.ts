@@ -1,5 +1,5 @@
 /** Compares the result of each query with the writes that the clients have made. */
-import { addTo } from '../../../base/collections';
+import { addTo } from '../../../base/structures/collections';
 import type { Finding, Invariant, Monitor, OperationView } from '../../../kernel/api/model';
 import { parsePairs } from '../../parts/pairs';
 import type { Operations, Params } from './state';

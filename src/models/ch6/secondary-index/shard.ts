@@ -1,5 +1,5 @@
 /** A shard stores some documents and a part of the index. It acknowledges a write without waiting for other shards. */
-import { withEntry } from '../../../base/persistent';
+import { withEntry } from '../../../base/structures/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import { DUPLICATE } from '../../parts/calls';
 import { parsePairs } from '../../parts/pairs';

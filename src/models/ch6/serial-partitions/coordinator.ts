@@ -2,7 +2,7 @@
  * A client sends a single-partition transaction directly to its partition. A multi-partition transaction goes through
  * the coordinator, which orders them globally and runs two-phase commit.
  */
-import { appended, withEntry, withoutEntry } from '../../../base/persistent';
+import { appended, withEntry, withoutEntry } from '../../../base/structures/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import { changesOf, partitionOf } from './state';
 import type { Accounts, CoordinatorContext, CoordinatorState, Messages, Params } from './state';

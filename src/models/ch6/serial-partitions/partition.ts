@@ -1,5 +1,5 @@
 /** A partition has one thread and no locks. It runs each transaction to completion before it starts the next. */
-import { appended, withEntries, withoutFirst } from '../../../base/persistent';
+import { appended, withEntries, withoutFirst } from '../../../base/structures/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import { parsePairs } from '../../parts/pairs';
 import { partitionOf } from './state';

@@ -1,7 +1,7 @@
 /**
  * The router splits an operation into requests to the shards that own its keys, and returns when all have responded.
  */
-import { withEntry, withoutEntry } from '../../../base/persistent';
+import { withEntry, withoutEntry } from '../../../base/structures/persistent';
 import type { Message, Process, Timer } from '../../../kernel/api/process';
 import type { OperationOf } from '../../parts/handler-types';
 import { parsePairs } from '../../parts/pairs';

@@ -1,8 +1,8 @@
 /**
  * A shard serves one request at a time, in order of arrival. With range sharding it splits ranges that grow too large.
  */
-import { firstWhere } from '../../../base/binary-search';
-import { appended, spliced, withoutFirst } from '../../../base/persistent';
+import { firstWhere } from '../../../base/structures/binary-search';
+import { appended, spliced, withoutFirst } from '../../../base/structures/persistent';
 import type { Message, Process } from '../../../kernel/api/process';
 import { parsePairs } from '../../parts/pairs';
 import { compareKeys, rangeAt, rangesOf, shardByHash, withRange } from './placement';

@@ -1,5 +1,5 @@
 /** A node serves the slots that it owns, and can migrate a slot while requests for it arrive. */
-import { appended, withEntry } from '../../../base/persistent';
+import { appended, withEntry } from '../../../base/structures/persistent';
 import type { Message, Operation, Process } from '../../../kernel/api/process';
 import { parsePairs } from '../../parts/pairs';
 import { slotOf } from './state';

@@ -2,7 +2,7 @@
  * A shard stores one account and executes transactions serially, in plan order. Before each transaction, the shards
  * exchange read sets. All derive the same outcome from them, so no commit protocol is needed.
  */
-import { appended } from '../../../base/persistent';
+import { appended } from '../../../base/structures/persistent';
 import type { Context, Message, Process } from '../../../kernel/api/process';
 import { parsePairs } from '../../parts/pairs';
 import type { Messages, Params, ShardState, TransactionBody } from './state';

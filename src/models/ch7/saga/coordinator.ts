@@ -1,6 +1,6 @@
 /** The saga execution component. It derives each next action from the saga log, so it can resume after a crash. */
-import { indexBy } from '../../../base/list-index';
-import { appended, withEntry } from '../../../base/persistent';
+import { indexBy } from '../../../base/structures/list-index';
+import { appended, withEntry } from '../../../base/structures/persistent';
 import type { Context, Message, Process, Timer } from '../../../kernel/api/process';
 import type { CoordinatorState, Entry, Messages, Params } from './state';
 

@@ -6,7 +6,7 @@
  * and for backward and forward recovery. The pivot is from Richardson's pattern "Saga". The paper assumes one database;
  * here the services are remote, so a compensation can arrive before the step that it undoes.
  */
-import { indexBy } from '../../../base/list-index';
+import { indexBy } from '../../../base/structures/list-index';
 import type { Invariant, Model, NodeView, WorldView } from '../../../kernel/api/model';
 import { allOf, answeredTwice, delivered, sent } from '../../parts/evidence';
 import { client } from './client';

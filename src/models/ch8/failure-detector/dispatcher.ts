@@ -2,7 +2,7 @@
  * The dispatcher assigns e-mails to the nodes round-robin, monitors their heartbeats, and reassigns the jobs of a
  * suspected node to the next node in the ring.
  */
-import { withoutEntry } from '../../../base/persistent';
+import { withoutEntry } from '../../../base/structures/persistent';
 import { ln } from '../../../kernel/exact-math';
 import type { Context, Message, Process, Timer } from '../../../kernel/api/process';
 import type { DispatcherState, Messages, Params } from './state';

@@ -12,7 +12,7 @@
  * doubles. Lost messages are not retransmitted, although TCP would do so between real nodes.
  */
 import type { PlainObject } from '../../../base/plain';
-import { indexBy } from '../../../base/list-index';
+import { indexBy } from '../../../base/structures/list-index';
 import type { Invariant, Model, Monitor, NodeView, WorldView } from '../../../kernel/api/model';
 import type { Show } from '../../../kernel/api/show';
 import { delivered, sent } from '../../parts/evidence';

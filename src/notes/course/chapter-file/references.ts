@@ -1,5 +1,5 @@
 /** Checks the names that the chapters' files use: scenarios, lessons, chapter notes and shared wordings. */
-import { nearest } from '../../../base/suggest';
+import { nearest } from '../../../base/wording/suggest';
 import { stringOf, valueAt } from '../../../scenario/parse/yaml-tree';
 import type { Entry, Tree } from '../../../scenario/parse/yaml-tree';
 import type { Span } from '../../../scenario/scenario';

@@ -1,5 +1,5 @@
 /** Parses the bundled scenarios, and the variants of them that a chapter's file describes. It runs none of them. */
-import { baseName } from '../../../base/relative-path';
+import { baseName } from '../../../base/files/relative-path';
 import { remedyKey } from '../../../scenario/bundled-remedy';
 import { applyChange, isEquivalentValue } from '../../../scenario/edit/change';
 import type { Change } from '../../../scenario/edit/change';

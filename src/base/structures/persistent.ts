@@ -5,8 +5,8 @@
  * structure, because 50,000 writes would otherwise copy and retain a billion entries. A version reads like an array or
  * an object and throws on mutation; only iteration is slower.
  */
-import { deepEqual } from './plain';
-import type { Plain } from './plain';
+import { deepEqual } from '../plain';
+import type { Plain } from '../plain';
 import type { MapVersion } from './persistent-proxies';
 import { ChangedList, ListVersion, newMap, rangeOf, listProxy, mapProxy, versionOf } from './persistent-proxies';
 

@@ -1,5 +1,5 @@
 /** Formats values for display, consistently in transcripts, perspectives, labels and exports. */
-import type { Plain } from './plain';
+import type { Plain } from '../plain';
 
 /** Maximum nesting depth that is printed. Deeper values become `…`. */
 const MAX_DEPTH = 6;
