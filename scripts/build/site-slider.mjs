@@ -22,7 +22,7 @@ const {
   trackText,
 } = await importSource(`
   export { RESULT_TEXTS, trackText } from './src/base/control';
-  export { shownSentence } from './src/diagram/content/sentence';
+  export { shownSentence } from './src/diagram/content/result/sentence';
   export { RULES } from './src/diagram/style';
   export { HEADS_PX } from './src/formats/svg/lane-headers';
   export { MODELS } from './src/models/registry';

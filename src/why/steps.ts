@@ -2,7 +2,7 @@
 import { createFolds } from '../diagram/structure/folds';
 import type { Fold } from '../diagram/structure/folds';
 import { MAX_MOMENT_EVENTS, groupMoments, mainEventOf } from '../diagram/structure/moments';
-import { roundedTime } from '../diagram/content/row-times';
+import { roundedTime } from '../diagram/content/clocks/row-times';
 import { firstWhere } from '../base/structures/binary-search';
 import { captionSourceOf, stepCaption } from '../trace/labels/caption';
 import { storyEvents } from '../trace/story/story';

@@ -1,6 +1,6 @@
 /** The client whose colour an event gets. */
 import { expect, test } from 'vitest';
-import { operationClass } from '../../src/diagram/content/colours';
+import { operationClass } from '../../src/diagram/content/colours/colours';
 import { traceOf } from '../../src/trace/trace';
 import { traceOfSteps } from '../trace/traces';
 import { storyWindow } from './defects/drawing';

@@ -1,5 +1,5 @@
 /** Lists the messages, clock readings and votes of a drawing by event, so that words and positions do not matter. */
-import { vectorOn } from '../../src/diagram/content/vector-clocks';
+import { vectorOn } from '../../src/diagram/content/clocks/vector-clocks';
 import { FRACTION, PART, partOfKey } from '../../src/diagram/frame/keys';
 import type { Drawing, DrawnShape } from './defects/drawing';
 

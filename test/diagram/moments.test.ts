@@ -3,7 +3,7 @@ import { heightOf, timeAt, yOf, yOfTime } from '../../src/diagram/layout/axis';
 import type { Axis } from '../../src/diagram/layout/axis';
 import { groupMoments, mainEventOf, markOf } from '../../src/diagram/structure/moments';
 import { rowsOfEvents } from '../../src/diagram/structure/part';
-import { roundedTime } from '../../src/diagram/content/row-times';
+import { roundedTime } from '../../src/diagram/content/clocks/row-times';
 import type { Trace } from '../../src/trace/trace';
 import { traceOfSteps } from '../trace/traces';
 

@@ -1,7 +1,7 @@
 /** The one sentence below a diagram, in an export. */
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../src/base/job';
-import { shownSentence } from '../../src/diagram/content/sentence';
+import { shownSentence } from '../../src/diagram/content/result/sentence';
 import { sceneOf } from '../../src/diagram/content/scene-of';
 import { writeSvg } from '../../src/formats/svg/write';
 import { MODELS } from '../../src/models/registry';

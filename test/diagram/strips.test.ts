@@ -1,6 +1,6 @@
 /** The strips, blocks and cards in the lanes of a story, on bundled scenarios and on small traces. */
 import { describe, expect, test } from 'vitest';
-import { clockErrorAt } from '../../src/diagram/content/clock-error';
+import { clockErrorAt } from '../../src/diagram/content/heads/clock-error';
 import { drawWindow } from '../../src/diagram/draw/window';
 import { formatDuration } from '../../src/base/wording/duration';
 import { fitStory } from '../../src/diagram/fit';

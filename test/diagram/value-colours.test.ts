@@ -1,6 +1,6 @@
 /** A value has one colour. The oracles are the drawn lanes, and the client that has sent the value. */
 import { expect, test } from 'vitest';
-import { clientClass } from '../../src/diagram/content/colours';
+import { clientClass } from '../../src/diagram/content/colours/colours';
 import { drawFigure } from '../../src/diagram/figures/large';
 import { withValueColours } from '../../src/diagram/figures/value-colours';
 import type { Layer } from '../../src/diagram/frame/layer';

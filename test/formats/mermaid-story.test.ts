@@ -1,6 +1,6 @@
 /** The Mermaid export tells the same story as the space-time diagram, whose drawn texts are the oracle. */
 import { expect, test } from 'vitest';
-import { shownSentence } from '../../src/diagram/content/sentence';
+import { shownSentence } from '../../src/diagram/content/result/sentence';
 import { KIND } from '../../src/trace/trace';
 import type { Trace } from '../../src/trace/trace';
 import { bundledFiles, idOf } from '../bundled';

@@ -2,8 +2,8 @@
  * Describes the picture of a story as text: each tooltip, shape and drawn text, step by step. Positions are lanes and
  * steps, not coordinates, so that a diff shows only what a reader would notice.
  */
-import { shownSentence, lookOfSentence } from '../../src/diagram/content/sentence';
-import { ringedEvent } from '../../src/diagram/content/ring-event';
+import { shownSentence, lookOfSentence } from '../../src/diagram/content/result/sentence';
+import { ringedEvent } from '../../src/diagram/content/result/ring-event';
 import { storyOptions } from '../../src/formats/svg/story';
 import { drawHoverAreas } from '../../src/formats/svg/tooltips';
 import { writeSvg } from '../../src/formats/svg/write';

@@ -1,6 +1,6 @@
 /** The keys `lanes` and `icons` of a scenario. */
 import { expect, test } from 'vitest';
-import { iconOf } from '../../src/diagram/content/icons';
+import { iconOf } from '../../src/diagram/content/heads/icons';
 import { defaultLanes, orderedNodes } from '../../src/diagram/structure/lane-order';
 import { readShow } from '../../src/formats/jsonl/show';
 import { MODELS } from '../../src/models/registry';

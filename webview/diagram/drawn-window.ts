@@ -3,7 +3,7 @@
  * scrolling within it only translates the SVG. The next range is computed in one frame and written to the DOM over the
  * following frames, before it is needed, so that no single frame does all the work.
  */
-import { hasReachedResult } from '../../src/diagram/content/sentence';
+import { hasReachedResult } from '../../src/diagram/content/result/sentence';
 import type { RemovedSpot } from '../../src/diagram/draw/ghost';
 import { drawWindow, redrawCones } from '../../src/diagram/draw/window';
 import type { DrawWindowOptions } from '../../src/diagram/draw/window';

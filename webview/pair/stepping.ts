@@ -4,7 +4,7 @@
  */
 import { SIDES, mapPair } from '../../src/base/pair';
 import type { Pair, SideIndex } from '../../src/base/pair';
-import { shownSentence } from '../../src/diagram/content/sentence';
+import { shownSentence } from '../../src/diagram/content/result/sentence';
 import { differencesOf, matchSteps } from '../../src/diagram/pair/match-steps';
 import type { PairedStep } from '../../src/diagram/pair/match-steps';
 import { storyStepsOf } from '../../src/diagram/pair/story-steps';

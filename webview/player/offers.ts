@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { formatMoment } from '../../src/base/wording/time';
-import { lookOfSentence } from '../../src/diagram/content/sentence';
+import { lookOfSentence } from '../../src/diagram/content/result/sentence';
 import type { OpenRun } from '../../src/player/run/open-run';
 import type { Highlight } from '../../src/trace/highlight';
 import { captionSourceOf, messageCaption } from '../../src/trace/labels/caption';

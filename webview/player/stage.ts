@@ -3,7 +3,7 @@ import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
-import { lookOfSentence, shownSentence } from '../../src/diagram/content/sentence';
+import { lookOfSentence, shownSentence } from '../../src/diagram/content/result/sentence';
 import { interpolate } from '../../src/diagram/past/instant';
 import { MAX_ROWS } from '../../src/diagram/placement/short-story';
 import { FONT_PX as TIMELINE_FONT_PX } from '../../src/diagram/timeline/frame';

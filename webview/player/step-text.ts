@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
-import { shownSentence } from '../../src/diagram/content/sentence';
+import { shownSentence } from '../../src/diagram/content/result/sentence';
 import type { Note, Page, Question } from '../../src/player/deck';
 import type { OpenRun } from '../../src/player/run/open-run';
 import { captionSourceOf } from '../../src/trace/labels/caption';

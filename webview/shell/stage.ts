@@ -17,7 +17,7 @@ import { icon } from '../ui/icon';
 import type { Part } from '../ui/part';
 import { createPanels } from '../features/panels/panels';
 import { createSequence } from '../features/sequence/sequence';
-import { foldLabel } from '../../src/diagram/content/fold-labels';
+import { foldLabel } from '../../src/diagram/content/labels/fold-labels';
 import { activePartitionsAt, endsToFetch, rowAnnotation } from '../features/events/row-details';
 import { hiddenLine } from '../features/events/hidden-line';
 import { viewChoice } from './view-choice';

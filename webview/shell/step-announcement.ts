@@ -2,8 +2,8 @@
 import { bylineOf } from '../../src/base/wording/byline';
 import { withoutMarkup } from '../../src/base/markdown/inline-markup';
 import { truncatedLine } from '../../src/base/wording/text';
-import { foldLabel } from '../../src/diagram/content/fold-labels';
-import { shownSentence } from '../../src/diagram/content/sentence';
+import { foldLabel } from '../../src/diagram/content/labels/fold-labels';
+import { shownSentence } from '../../src/diagram/content/result/sentence';
 import { describeSpan } from '../../src/diagram/timeline/annotations';
 import type { PinnedNote } from '../../src/rpc/messages';
 import { spokenFeedback, spokenQuestion } from '../../src/rpc/prediction';

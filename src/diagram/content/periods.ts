@@ -19,7 +19,7 @@ import { eventsAtMark } from '../structure/positions';
 import type { StripRange } from './range';
 import type { Item } from './items';
 import type { Position } from '../structure/positions';
-import { shownSentence } from './sentence';
+import { shownSentence } from './result/sentence';
 import { isClusterLog } from '../../trace/cluster/report';
 
 /** The kinds of periods, from the most to the least important. */

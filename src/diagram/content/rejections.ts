@@ -5,9 +5,9 @@ import type { EventDetails } from '../../trace/trace';
 import type { Scene } from '../scene/scene';
 import { comparisonText, rejectionAt } from './tracks/rejects';
 import type { Rejection } from './tracks/rejects';
-import { roundWord } from './roles';
+import { roundWord } from './heads/roles';
 import type { StripRange } from './range';
-import type { CardContent } from './readings';
+import type { CardContent } from './clocks/readings';
 
 export function rejectionCards(scene: Scene, { rows }: StripRange): readonly CardContent[] {
   return rows.flatMap(({ events }) => {

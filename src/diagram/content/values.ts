@@ -8,7 +8,7 @@ import type { ListContext } from '../../trace/figures/reader';
 import { listOf } from '../../trace/figures/values';
 import { KIND } from '../../trace/trace';
 import type { EventDetails, Figure } from '../../trace/trace';
-import { isInitial, laneHues } from './value-colours';
+import { isInitial, laneHues } from './colours/value-colours';
 import { listContextAt, smallFigureAt } from './lane-changes';
 import type { SmallFigure } from './lane-changes';
 import type { Scene } from '../scene/scene';

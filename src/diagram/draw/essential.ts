@@ -4,9 +4,9 @@
  */
 import { KIND } from '../../trace/trace';
 import type { Frame } from '../frame/frame';
-import { markAt } from '../content/calls';
+import { markAt } from '../content/labels/calls';
 import { isSendOrDelivery } from '../../trace/kinds';
-import { ringedEvent } from '../content/ring-event';
+import { ringedEvent } from '../content/result/ring-event';
 import { writtenArrows } from './highlighted-events';
 
 const FAULTS: ReadonlySet<number> = new Set([KIND.lose, KIND.crash, KIND.pause, KIND.partition, KIND['clock-set']]);

@@ -1,7 +1,7 @@
 /** The emphasis of a finished story: a gray background, and only the times that explain something. */
 import { KIND } from '../../trace/trace';
-import { derivedBackground, namedBackground } from '../content/background';
-import { ringedEvent } from '../content/ring-event';
+import { derivedBackground, namedBackground } from '../content/colours/background';
+import { ringedEvent } from '../content/result/ring-event';
 import type { Frame } from '../frame/frame';
 import type { Muting } from '../scene/scene';
 import { markedArrows } from './highlighted-events';

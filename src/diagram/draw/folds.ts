@@ -6,7 +6,7 @@ import { IMPORTANCE_OF } from '../structure/importance';
 import type { LabelBox } from '../layout/labels';
 import { laneStartX, laneX } from '../layout/lanes';
 import { laneIndexOf } from '../structure/lane-list';
-import { foldLabel } from '../content/fold-labels';
+import { foldLabel } from '../content/labels/fold-labels';
 import type { Frame } from '../frame/frame';
 import { round } from '../layout/round';
 

@@ -3,9 +3,9 @@ import type { StepHighlight } from '../../trace/highlight';
 import { KIND, triggerOf } from '../../trace/trace';
 import { momentsOf } from '../structure/row-axis';
 import { isHidden } from '../structure/rows';
-import { markAt } from '../content/calls';
-import { highlightedEvent, ringEventOf } from '../content/ring-event';
-import { shownSentence } from '../content/sentence';
+import { markAt } from '../content/labels/calls';
+import { highlightedEvent, ringEventOf } from '../content/result/ring-event';
+import { shownSentence } from '../content/result/sentence';
 import type { TextFrame } from '../content/text-frame';
 
 interface Story extends Pick<TextFrame, 'axis' | 'scene'> {

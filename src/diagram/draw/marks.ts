@@ -14,11 +14,11 @@ import type { EventKind } from '../../trace/trace';
 import { detailIn } from '../content/text-frame';
 import type { Frame } from '../frame/frame';
 import { BOLD_WIDTH_FACTOR } from '../frame/ruler';
-import { shownSentence, recovers } from '../content/sentence';
-import { isLabelDeferred, markLabel } from '../content/mark-label';
-import type { MarkLabel } from '../content/mark-label';
+import { shownSentence, recovers } from '../content/result/sentence';
+import { isLabelDeferred, markLabel } from '../content/labels/mark-label';
+import type { MarkLabel } from '../content/labels/mark-label';
 import { arrowTextsAt } from '../labels/arrows-at-mark';
-import { markAt } from '../content/calls';
+import { markAt } from '../content/labels/calls';
 import { mainEventOf } from '../structure/moments';
 import { DOT, MORE } from '../frame/glyphs';
 import { hasTick } from '../quorums/ticks';
@@ -26,7 +26,7 @@ import { roleClassAt } from '../content/tracks/role';
 import { drawBadge, drawLostBadge } from './badges';
 import { STATUS_KINDS } from '../scene/node-status';
 import { fanPosition, fanWidthPx, markX, maxFanSlots } from '../frame/mark-positions';
-import { isUnmarkedCheck } from '../content/ring-event';
+import { isUnmarkedCheck } from '../content/result/ring-event';
 import { isClusterLog } from '../../trace/cluster/report';
 
 /** With less space than this right of the last lane, its labels go on the left. */

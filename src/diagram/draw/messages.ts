@@ -9,7 +9,7 @@ import { KIND } from '../../trace/trace';
 import type { EventDetail } from '../../trace/trace';
 import { detailIn } from '../content/text-frame';
 import type { Frame } from '../frame/frame';
-import { messageClass } from '../content/colours';
+import { messageClass } from '../content/colours/colours';
 import { markX } from '../frame/mark-positions';
 import { TICK_PX, hasTick } from '../quorums/ticks';
 import { round } from '../layout/round';

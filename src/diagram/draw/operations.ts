@@ -14,8 +14,8 @@ import { laneX } from '../layout/lanes';
 import type { CycleEdge, Placing } from '../scene/scene';
 import { isLaneIn, requestFixedLabel } from '../frame/frame';
 import type { Frame } from '../frame/frame';
-import { clientClass } from '../content/colours';
-import { lookOfSentence, shownSentence } from '../content/sentence';
+import { clientClass } from '../content/colours/colours';
+import { lookOfSentence, shownSentence } from '../content/result/sentence';
 import { roundedRect } from '../figures/pen';
 import { round } from '../layout/round';
 

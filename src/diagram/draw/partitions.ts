@@ -18,7 +18,7 @@ import type { PartitionGap, PartitionSide } from '../layout/partitions';
 import { markX } from '../frame/mark-positions';
 import { pathAt } from '../layout/relative-path';
 import { round } from '../layout/round';
-import { partitionDuration, partitionText } from '../content/partition-text';
+import { partitionDuration, partitionText } from '../content/labels/partition-text';
 
 /** Maximum width of the groups label in the rightward layout. */
 const MAX_RIGHTWARD_PX = 300;

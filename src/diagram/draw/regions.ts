@@ -1,7 +1,7 @@
 /** Regions: the lanes of each region share a background with a line at each edge. */
 import { nodeAt } from '../structure/lane-list';
 import type { Frame } from '../frame/frame';
-import { regionOf } from '../content/head-facts';
+import { regionOf } from '../content/heads/head-facts';
 
 export function drawRegions({ scene, lanes, laneFrom, laneTo, top, bottom, base, layers }: Frame): void {
   const { header } = scene.info;

@@ -1,7 +1,7 @@
 /** Writes the result of a story on a plate beside its ring, in the space that the labels leave. */
-import { resultText } from '../content/result-text';
-import { isRingAtCause, ringedEvent } from '../content/ring-event';
-import { lookOfSentence, shownSentence } from '../content/sentence';
+import { resultText } from '../content/result/result-text';
+import { isRingAtCause, ringedEvent } from '../content/result/ring-event';
+import { lookOfSentence, shownSentence } from '../content/result/sentence';
 import type { LabelBox } from '../layout/labels';
 import { roundedRect } from '../figures/pen';
 import { extentOnScreen, onScreen } from '../frame/frame';

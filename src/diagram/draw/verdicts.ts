@@ -3,7 +3,7 @@
  * the ring of its sentence. Any other view also has one around each violation.
  */
 import { KIND } from '../../trace/trace';
-import { shownSentence, lookOfSentence, recovers } from '../content/sentence';
+import { shownSentence, lookOfSentence, recovers } from '../content/result/sentence';
 import { roundedRect } from '../figures/pen';
 import type { RingBounds } from '../placement/ring-label';
 import { onScreen } from '../frame/frame';
@@ -17,7 +17,7 @@ import { pointOf } from '../frame/mark-positions';
 import { momentsOf } from '../structure/row-axis';
 import { yOf } from '../layout/axis';
 import { round } from '../layout/round';
-import { ringedEvent } from '../content/ring-event';
+import { ringedEvent } from '../content/result/ring-event';
 
 const CARD_RING_PX = 3.5;
 

@@ -5,7 +5,7 @@ import { round } from '../layout/round';
 import { BOLD_WIDTH_FACTOR } from '../frame/ruler';
 import type { Ruler } from '../frame/ruler';
 import type { Scene } from '../scene/scene';
-import { hueClass } from '../content/colours';
+import { hueClass } from '../content/colours/colours';
 
 export interface Pen {
   readonly scene: Pick<Scene, 'columns' | 'info'>;

@@ -3,7 +3,7 @@ import type { RangesData, Segment } from '../../trace/figures/data';
 import { percentText } from '../../trace/figures/describe';
 import { round } from '../layout/round';
 import { boxClass, drawNamedText, fitSmall } from './pen';
-import { hueClass } from '../content/colours';
+import { hueClass } from '../content/colours/colours';
 import type { Pen } from './pen';
 
 const OUTER_PX = 72;

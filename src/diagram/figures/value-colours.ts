@@ -1,6 +1,6 @@
 /** Gives the values of a large figure the colours that they have in the lanes. */
 import type { Box, BoxesData, CellsData, FigureData } from '../../trace/figures/data';
-import { valueColoursOf } from '../content/value-colours';
+import { valueColoursOf } from '../content/colours/value-colours';
 import type { Scene } from '../scene/scene';
 
 type WithHue = (box: Box, nodeName: string, key: string) => Box;

@@ -21,7 +21,7 @@ import type { Muting } from '../scene/scene';
 import type { Ruler } from './ruler';
 import type { Layer, Slant } from './layer';
 import type { Extent } from '../layout/occupied';
-import type { ClockDisplay } from '../content/readings';
+import type { ClockDisplay } from '../content/clocks/readings';
 import type { Placed } from '../layout/strips';
 
 export interface Layers {

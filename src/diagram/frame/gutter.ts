@@ -9,7 +9,7 @@ import { eventNumber } from '../../base/wording/count';
 import { formatTime } from '../../base/wording/time';
 import { formatDuration } from '../../base/wording/duration';
 import { eventOfRow, rowsBefore } from '../structure/rows';
-import { roundedTime } from '../content/row-times';
+import { roundedTime } from '../content/clocks/row-times';
 import type { Ruler } from './ruler';
 import type { Layer } from './layer';
 import type { Wait } from './frame';

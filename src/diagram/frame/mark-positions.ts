@@ -1,7 +1,7 @@
 /** Positions of event marks: on their lane, and fanned out sideways where several coincide. */
 import { momentsOf } from '../structure/row-axis';
 import { yOf } from '../layout/axis';
-import { markAt } from '../content/calls';
+import { markAt } from '../content/labels/calls';
 import { isLastLane, laneEdgeX, laneHalfPx, laneX } from '../layout/lanes';
 import { partitionGaps } from '../layout/partitions';
 import type { PartitionFields } from '../structure/partition-groups';

@@ -1,6 +1,6 @@
 /** The labels that are drawn on the arrows at a mark. */
 import type { Frame } from '../frame/frame';
-import { markAt } from '../content/calls';
+import { markAt } from '../content/labels/calls';
 
 /** Returns the labels and the peers of the arrows at a mark. Call after the labels of the arrows are requested. */
 export function arrowTextsAt(frame: Frame, event: number): string[] {

@@ -1,5 +1,5 @@
 /** Labels on message lines: the message type, a hidden sender or receiver, and the reason for a loss. */
-import { delayedDeliveries } from '../content/delays';
+import { delayedDeliveries } from '../content/labels/delays';
 import { PART, keyOf } from '../frame/keys';
 import { isFutureHidden, isNodeView } from '../scene/viewpoint';
 import { IMPORTANCE } from '../structure/importance';
@@ -18,19 +18,19 @@ import { addTo } from '../../base/structures/collections';
 import { KIND } from '../../trace/trace';
 import type { EventDetails, Plain } from '../../trace/trace';
 import { shortText, truncatedLine } from '../../base/wording/text';
-import { markAt } from '../content/calls';
-import { ringedEvent } from '../content/ring-event';
-import { arrowText, tagsOf } from '../content/arrow-text';
-import type { ArrowText } from '../content/arrow-text';
+import { markAt } from '../content/labels/calls';
+import { ringedEvent } from '../content/result/ring-event';
+import { arrowText, tagsOf } from '../content/labels/arrow-text';
+import type { ArrowText } from '../content/labels/arrow-text';
 import { detailIn } from '../content/text-frame';
 import type { Frame, Label } from '../frame/frame';
-import { laneName } from '../content/lane-names';
+import { laneName } from '../content/heads/lane-names';
 import { markText } from '../../trace/labels/mark-text';
 import { clipped, clippedHorizontally } from '../frame/message-path';
 import type { Segment } from '../frame/message-path';
 import { statusAt } from '../scene/node-status';
 import { BOLD_WIDTH_FACTOR } from '../frame/ruler';
-import { liarOf } from '../content/roles';
+import { liarOf } from '../content/heads/roles';
 import { hasAuthoredCrosses } from '../../trace/authored';
 
 /** Minimum width at which a truncated message body is still useful. */

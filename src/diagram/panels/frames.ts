@@ -7,7 +7,7 @@ import { withDistinctTexts } from '../figures/distinct-texts';
 import { drawFigureContent } from '../figures/large';
 import { drawBox, roundedRect, smallPx, wrapped } from '../figures/pen';
 import type { Pen } from '../figures/pen';
-import { roundBetween } from '../content/row-times';
+import { roundBetween } from '../content/clocks/row-times';
 import { BOLD_WIDTH_FACTOR } from '../frame/ruler';
 import { GAP_PX, LINE_PX, PADDING_PX, columnCount, letterOf, movedPen, panelWidthPx } from './panel';
 import type { Panel, PanelContext } from './panel';

@@ -6,7 +6,7 @@ import { formatTime } from '../../base/wording/time';
 import type { FigureData } from '../../trace/figures/data';
 import { describeFigure } from '../../trace/figures/describe';
 import type { FramesData, KeyFrame } from '../../trace/panels';
-import { roundBetween } from '../content/row-times';
+import { roundBetween } from '../content/clocks/row-times';
 import { drawFigureContent } from '../figures/large';
 import { drawFullLegend } from '../figures/legend';
 import { drawOwners, hasFewOwners } from '../figures/owners';

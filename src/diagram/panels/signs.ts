@@ -2,8 +2,8 @@
 import { stillHighlight } from '../../trace/highlight';
 import type { FigureMark, StepHighlight } from '../../trace/highlight';
 import type { Sentence } from '../../trace/sentence';
-import { resultText } from '../content/result-text';
-import { lookOfSentence, shownSentence } from '../content/sentence';
+import { resultText } from '../content/result/result-text';
+import { lookOfSentence, shownSentence } from '../content/result/sentence';
 import { roundedRect } from '../figures/pen';
 import type { Part, Pen } from '../figures/pen';
 import type { Scene } from '../scene/scene';

@@ -1,5 +1,5 @@
 /** Draws the messages in flight above the dimmed future of a short story. The rest of each arrow stays dimmed. */
-import { messageClass } from '../content/colours';
+import { messageClass } from '../content/colours/colours';
 import { futureFrom } from '../draw/veil-edge';
 import { withMuting } from '../frame/emphasis';
 import type { Frame, Layers, Stroke } from '../frame/frame';

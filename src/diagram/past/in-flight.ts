@@ -1,7 +1,7 @@
 /** Lays out the messages in flight while the future is hidden. Each has its whole label, and one look for any fate. */
 import { nodesIn } from '../content/text-frame';
 import { withPlate } from '../draw/result';
-import { messageClass } from '../content/colours';
+import { messageClass } from '../content/colours/colours';
 import { onScreen } from '../frame/frame';
 import type { Frame, Label } from '../frame/frame';
 import { PART, eventOfKey, partOfKey } from '../frame/keys';

@@ -1,7 +1,7 @@
 /** Names the receiver beside an envelope, if its message passes another lane and the name has a free position. */
 import { truncatedLine } from '../../base/wording/text';
 import { detailIn } from '../content/text-frame';
-import { messageClass } from '../content/colours';
+import { messageClass } from '../content/colours/colours';
 import type { Frame, Label } from '../frame/frame';
 import { PART, keyOf } from '../frame/keys';
 import { outlineOf } from '../labels/draw-labels';

@@ -1,5 +1,5 @@
 /** Labels each vote of a short story with the count so far. Only the last count of a round has a row of ticks. */
-import { runningCountsOf } from '../content/quorum-text';
+import { runningCountsOf } from '../content/labels/quorum-text';
 import type { Frame } from '../frame/frame';
 import { FRACTION, PART, keyOf } from '../frame/keys';
 import { yOf } from '../layout/axis';

@@ -2,7 +2,7 @@
 import { quorumChanges, quorumRowAt } from '../../trace/quorums/quorum-changes';
 import type { QuorumRow } from '../../trace/quorums/quorum-row';
 import { KIND } from '../../trace/trace';
-import { operationClass } from '../content/colours';
+import { operationClass } from '../content/colours/colours';
 import { isLaneIn, requestFixedLabel } from '../frame/frame';
 import type { Frame } from '../frame/frame';
 import { FRACTION, PART, keyOf } from '../frame/keys';
@@ -15,7 +15,7 @@ import { isHidden } from '../structure/rows';
 import { lanesPartlyWithin, lanesWithin } from '../structure/shared-lanes';
 import { round } from '../layout/round';
 import { BOLD_WIDTH_FACTOR } from '../frame/ruler';
-import { isSuperseded, overlapText } from '../content/quorum-text';
+import { isSuperseded, overlapText } from '../content/labels/quorum-text';
 import { requestRunningCounts } from './running-counts';
 
 export const TICK_PX = 8;

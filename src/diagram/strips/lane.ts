@@ -5,7 +5,7 @@ import type { Block } from '../content/periods';
 import { freeRanges } from './place';
 import type { Range } from './place';
 import type { StripRange } from '../content/range';
-import type { CardContent } from '../content/readings';
+import type { CardContent } from '../content/clocks/readings';
 import type { StripState } from './state';
 import type { Caption, Card, LaneStrip, Segment, Strips, Text } from '../layout/strips';
 import type { Item } from '../content/items';

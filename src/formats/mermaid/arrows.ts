@@ -1,9 +1,9 @@
 /** Selects the messages of a sequence diagram, and converts each one to a line. */
-import type { MessageRef } from '../../diagram/content/arrow-text';
-import { delayedDeliveries } from '../../diagram/content/delays';
-import { foldLabel } from '../../diagram/content/fold-labels';
+import type { MessageRef } from '../../diagram/content/labels/arrow-text';
+import { delayedDeliveries } from '../../diagram/content/labels/delays';
+import { foldLabel } from '../../diagram/content/labels/fold-labels';
 import { originGlyphOf } from '../../diagram/content/origin-glyphs';
-import { liarOf } from '../../diagram/content/roles';
+import { liarOf } from '../../diagram/content/heads/roles';
 import { detailIn } from '../../diagram/content/text-frame';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import type { Scene } from '../../diagram/scene/scene';

@@ -1,7 +1,7 @@
 /** The logical clocks of a story, as texts for the notes and the arrows of its sequence diagram. */
 import { formatTime } from '../../base/wording/time';
 import type { TextFrame } from '../../diagram/content/text-frame';
-import { storyClocks, suppliesClocks } from '../../diagram/content/story-clocks';
+import { storyClocks, suppliesClocks } from '../../diagram/content/clocks/story-clocks';
 import { computedTexts } from '../../trace/clocks/labels';
 import type { ClockMode } from '../../trace/clocks/labels';
 import { clockChanges, wallClocks } from '../../trace/clocks/wall';

@@ -1,8 +1,8 @@
 /** Collects the statements of a sequence diagram, from top to bottom. The words come from src/diagram. */
-import { shownSentence, lookOfSentence } from '../../diagram/content/sentence';
+import { shownSentence, lookOfSentence } from '../../diagram/content/result/sentence';
 import { wholePeriodsOf } from '../../diagram/content/periods';
 import { storyRange } from '../../diagram/content/range';
-import { ringedEvent } from '../../diagram/content/ring-event';
+import { ringedEvent } from '../../diagram/content/result/ring-event';
 import { nodesIn } from '../../diagram/content/text-frame';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { hasTime, isTimed } from '../../diagram/scene/scene';

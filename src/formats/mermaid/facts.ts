@@ -1,16 +1,16 @@
 /** Converts what a story draws on its lanes to text: labels, cards, rows of ticks, blocks and strips. */
 import { addTo } from '../../base/structures/collections';
-import { markAt } from '../../diagram/content/calls';
-import { recovers } from '../../diagram/content/sentence';
-import { isLabelDeferred, markLabel } from '../../diagram/content/mark-label';
+import { markAt } from '../../diagram/content/labels/calls';
+import { recovers } from '../../diagram/content/result/sentence';
+import { isLabelDeferred, markLabel } from '../../diagram/content/labels/mark-label';
 import { originGlyphOf } from '../../diagram/content/origin-glyphs';
 import type { WholePeriod } from '../../diagram/content/periods';
-import { isSuperseded } from '../../diagram/content/quorum-text';
+import { isSuperseded } from '../../diagram/content/labels/quorum-text';
 import type { StripRange } from '../../diagram/content/range';
-import { recordedCardsIn } from '../../diagram/content/readings';
-import type { CardContent } from '../../diagram/content/readings';
+import { recordedCardsIn } from '../../diagram/content/clocks/readings';
+import type { CardContent } from '../../diagram/content/clocks/readings';
 import { rejectionCards } from '../../diagram/content/rejections';
-import { isUnmarkedCheck, ringedEvent } from '../../diagram/content/ring-event';
+import { isUnmarkedCheck, ringedEvent } from '../../diagram/content/result/ring-event';
 import { nodesIn } from '../../diagram/content/text-frame';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { eventsShownByBox, valueChangesOf } from '../../diagram/content/values';

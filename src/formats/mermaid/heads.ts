@@ -1,7 +1,7 @@
 /** The participants of a sequence diagram: the name and the subtitle of each lane. */
 import { displayWidth } from '../../base/wording/text';
-import { headFacts, settingOf, stillTime } from '../../diagram/content/head-facts';
-import { isEvident, laneName, laneNameLines } from '../../diagram/content/lane-names';
+import { headFacts, settingOf, stillTime } from '../../diagram/content/heads/head-facts';
+import { isEvident, laneName, laneNameLines } from '../../diagram/content/heads/lane-names';
 import { nodesIn } from '../../diagram/content/text-frame';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { nodesAt } from '../../diagram/structure/lane-list';

@@ -1,7 +1,7 @@
 /** Adds the pinned notes and the sentence to the sorted statements of an export. */
 import { addTo } from '../../base/structures/collections';
 import { truncateText } from '../../base/wording/text';
-import { shownSentence, lookOfSentence } from '../../diagram/content/sentence';
+import { shownSentence, lookOfSentence } from '../../diagram/content/result/sentence';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { ownerOf } from '../../diagram/structure/lane-list';
 import { START, eventsAt, positionOf } from '../../diagram/structure/positions';

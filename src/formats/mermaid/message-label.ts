@@ -1,15 +1,15 @@
 /** The label of a message. A horizontal arrow hides the time in transit, so remarks state what a slope would show. */
 import { formatDuration } from '../../base/wording/duration';
-import { arrowText } from '../../diagram/content/arrow-text';
-import type { MessageRef } from '../../diagram/content/arrow-text';
-import { latencyOf } from '../../diagram/content/delays';
+import { arrowText } from '../../diagram/content/labels/arrow-text';
+import type { MessageRef } from '../../diagram/content/labels/arrow-text';
+import { latencyOf } from '../../diagram/content/labels/delays';
 import { fateNames } from '../../diagram/content/fate';
 import { rejectionOf } from '../../diagram/content/rejections';
-import { isRepeatedIn } from '../../diagram/content/repeats';
+import { isRepeatedIn } from '../../diagram/content/labels/repeats';
 import { detailIn } from '../../diagram/content/text-frame';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { payloadOf } from '../../diagram/content/tracks/figures';
-import { vectorOn } from '../../diagram/content/vector-clocks';
+import { vectorOn } from '../../diagram/content/clocks/vector-clocks';
 import type { Scene } from '../../diagram/scene/scene';
 import { markText } from '../../trace/labels/mark-text';
 import { KIND, kindOf, labelOf, triggerOf } from '../../trace/trace';

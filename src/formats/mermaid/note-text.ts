@@ -1,6 +1,6 @@
 /** Joins the facts of one mark into the paragraphs of a note: first its events, and then the state that they leave. */
 import { displayWidth } from '../../base/wording/text';
-import { isRepeatedIn } from '../../diagram/content/repeats';
+import { isRepeatedIn } from '../../diagram/content/labels/repeats';
 import type { Position } from '../../diagram/structure/positions';
 import type { Note, NotePart, NoteSign } from './statements';
 

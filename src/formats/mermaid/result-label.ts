@@ -1,5 +1,5 @@
 /** Adds the label of the result to the view's diagram. It is a note, so that Mermaid reserves its space. */
-import { resultText } from '../../diagram/content/result-text';
+import { resultText } from '../../diagram/content/result/result-text';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { SENTENCE_SIGNS } from './margin-notes';
 import { endsOutage } from './outages';

@@ -1,5 +1,5 @@
 /** The notes across all lanes: partitions, heals and long waits. */
-import { partitionDuration, partitionText } from '../../diagram/content/partition-text';
+import { partitionDuration, partitionText } from '../../diagram/content/labels/partition-text';
 import type { WholePeriod } from '../../diagram/content/periods';
 import { detailIn } from '../../diagram/content/text-frame';
 import type { TextFrame } from '../../diagram/content/text-frame';

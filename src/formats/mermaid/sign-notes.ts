@@ -1,5 +1,5 @@
 /** Prepares the statements for the signs of the view: a sign replaces the words that an export has for it. */
-import { partitionDuration, partitionText } from '../../diagram/content/partition-text';
+import { partitionDuration, partitionText } from '../../diagram/content/labels/partition-text';
 import { wallOf } from '../../diagram/content/sequence/wall';
 import type { PartitionWall } from '../../diagram/content/sequence/wall';
 import { detailIn } from '../../diagram/content/text-frame';

@@ -1,11 +1,11 @@
 /** Collects the colours, the icons and the result of a sequence diagram, with the functions of the story. */
-import { messageClass, operationClass } from '../../diagram/content/colours';
-import { headFacts, stillTime } from '../../diagram/content/head-facts';
-import { isRingAtCause } from '../../diagram/content/ring-event';
+import { messageClass, operationClass } from '../../diagram/content/colours/colours';
+import { headFacts, stillTime } from '../../diagram/content/heads/head-facts';
+import { isRingAtCause } from '../../diagram/content/result/ring-event';
 import { nodesIn } from '../../diagram/content/text-frame';
 import type { TextFrame } from '../../diagram/content/text-frame';
-import { valueColoursOf } from '../../diagram/content/value-colours';
-import type { ValueColours } from '../../diagram/content/value-colours';
+import { valueColoursOf } from '../../diagram/content/colours/value-colours';
+import type { ValueColours } from '../../diagram/content/colours/value-colours';
 import type { Scene } from '../../diagram/scene/scene';
 import type { SequenceSigns } from '../../diagram/content/sequence/signs';
 import { KIND } from '../../trace/trace';

@@ -1,6 +1,6 @@
 /** Converts the strips of a lane to text. A value is named by its key, file or figure, and its look becomes a word. */
 import type { HuedBox } from '../../diagram/content/items';
-import { isRepeatedIn } from '../../diagram/content/repeats';
+import { isRepeatedIn } from '../../diagram/content/labels/repeats';
 import { isCurrent, shownBoxes } from '../../diagram/content/values';
 import type { ValueChange } from '../../diagram/content/values';
 import { isSameBox } from '../../trace/figures/cell-history';

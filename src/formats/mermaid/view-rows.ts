@@ -1,8 +1,8 @@
 /** Converts the statements of a run to the rows that the view arranges. */
-import { runningCountsOf } from '../../diagram/content/quorum-text';
-import { partitionText } from '../../diagram/content/partition-text';
+import { runningCountsOf } from '../../diagram/content/labels/quorum-text';
+import { partitionText } from '../../diagram/content/labels/partition-text';
 import type { ArrowRow, NoteRow, Row, RowRange, RunRows } from '../../diagram/content/sequence/rows';
-import { markAt } from '../../diagram/content/calls';
+import { markAt } from '../../diagram/content/labels/calls';
 import { detailIn } from '../../diagram/content/text-frame';
 import type { TextFrame } from '../../diagram/content/text-frame';
 import { isFutureHidden } from '../../diagram/scene/viewpoint';

@@ -1,7 +1,7 @@
 /** Converts a row of votes to the ticks of the view, and to the text of an export: `3 of 5 votes (✓ s3, s4, s5)`. */
-import { operationClass } from '../../diagram/content/colours';
-import { withoutRepeatedStem } from '../../diagram/content/lane-names';
-import { overlapText } from '../../diagram/content/quorum-text';
+import { operationClass } from '../../diagram/content/colours/colours';
+import { withoutRepeatedStem } from '../../diagram/content/heads/lane-names';
+import { overlapText } from '../../diagram/content/labels/quorum-text';
 import type { Scene } from '../../diagram/scene/scene';
 import type { Tick, Votes } from '../../diagram/content/sequence/rows';
 import type { TextFrame } from '../../diagram/content/text-frame';

@@ -1,11 +1,11 @@
 /** Draws the heads of the lanes: in boxes on an exported page, and in a row on a screen. */
-import { headFacts, settingOf } from '../../diagram/content/head-facts';
-import type { HeadFacts, HeadTime } from '../../diagram/content/head-facts';
-import { headSubtitle, headTooltip } from '../../diagram/content/head-text';
-import { ICON_SPACE_PX, iconPlaceOf } from '../../diagram/content/icon-place';
-import type { IconPlace } from '../../diagram/content/icon-place';
-import { ICON_PATHS, ICON_PX } from '../../diagram/content/icons';
-import { laneNameLines } from '../../diagram/content/lane-names';
+import { headFacts, settingOf } from '../../diagram/content/heads/head-facts';
+import type { HeadFacts, HeadTime } from '../../diagram/content/heads/head-facts';
+import { headSubtitle, headTooltip } from '../../diagram/content/heads/head-text';
+import { ICON_SPACE_PX, iconPlaceOf } from '../../diagram/content/heads/icon-place';
+import type { IconPlace } from '../../diagram/content/heads/icon-place';
+import { ICON_PATHS, ICON_PX } from '../../diagram/content/heads/icons';
+import { laneNameLines } from '../../diagram/content/heads/lane-names';
 import type { Frame } from '../../diagram/frame/frame';
 import { BOLD_WIDTH_FACTOR } from '../../diagram/frame/ruler';
 import { fitText, fitsIn, textWidthPx } from '../../diagram/layout/labels';

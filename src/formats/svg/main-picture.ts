@@ -1,5 +1,5 @@
 /** The export of a scenario whose panels are its main picture: the title, the panels, the sentence and the notes. */
-import { shownSentence } from '../../diagram/content/sentence';
+import { shownSentence } from '../../diagram/content/result/sentence';
 import { fitText } from '../../diagram/layout/labels';
 import type { PanelsData } from '../../trace/panels';
 import type { Trace } from '../../trace/trace';

@@ -1,7 +1,7 @@
 /** Computes logical clocks up to the last exported event, in slices because the trace may be long. */
 import type { Lanes } from '../../diagram/layout/lanes';
 import type { Moments } from '../../diagram/structure/moments';
-import { storyClocks, suppliesClocks } from '../../diagram/content/story-clocks';
+import { storyClocks, suppliesClocks } from '../../diagram/content/clocks/story-clocks';
 import { createHybridClocks } from '../../trace/clocks/hybrid';
 import { createLamportClocks } from '../../trace/clocks/lamport';
 import { createVectorClocks } from '../../trace/clocks/vector';

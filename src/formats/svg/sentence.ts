@@ -5,7 +5,7 @@ import type { FigureBlock } from './figures';
 import { wrapText } from './notes';
 import { LEFT_PX } from './page';
 import { px, xmlText } from './xml';
-import { lookOfSentence } from '../../diagram/content/sentence';
+import { lookOfSentence } from '../../diagram/content/result/sentence';
 
 const LINE_PX = 17;
 const PADDING_PX = 7;

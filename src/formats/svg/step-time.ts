@@ -1,7 +1,7 @@
 /** The time of a step, as the player and the title of a figure state it. */
 import { clockTime } from '../../base/wording/clock-time';
 import { formatTime } from '../../base/wording/time';
-import { roundedTime } from '../../diagram/content/row-times';
+import { roundedTime } from '../../diagram/content/clocks/row-times';
 import type { Moments } from '../../diagram/structure/moments';
 import type { Trace } from '../../trace/trace';
 

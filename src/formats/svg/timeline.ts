@@ -1,6 +1,6 @@
 /** Writes the timeline of a span trace as an SVG file, with the renderer of the view. */
 import { formatTime } from '../../base/wording/time';
-import { fitNames } from '../../diagram/content/short-names';
+import { fitNames } from '../../diagram/content/heads/short-names';
 import { fitText, fitsIn, textWidthPx } from '../../diagram/layout/labels';
 import { lanesOfPart } from '../../diagram/structure/part';
 import { describeSpan } from '../../diagram/timeline/annotations';

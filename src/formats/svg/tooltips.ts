@@ -9,7 +9,7 @@ import type { Frame, Layers } from '../../diagram/frame/frame';
 import type { Scene } from '../../diagram/scene/scene';
 import { TRACKS } from '../../diagram/content/tracks/all';
 import { describeTracksAt } from '../../diagram/tracks/labels';
-import { foldLabel } from '../../diagram/content/fold-labels';
+import { foldLabel } from '../../diagram/content/labels/fold-labels';
 import { splitJsonPointer } from '../../trace/state/field-changes';
 import { ORIGINS } from '../../trace/compare/merged';
 import { shownEventCaption } from '../../trace/story/shown-caption';

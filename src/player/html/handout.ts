@@ -2,7 +2,7 @@
  * Renders a deck without steps, for printing and for file previews that run no scripts. Paper has the answers after the
  * last page. A screen folds each answer and each run.
  */
-import { shownSentence } from '../../diagram/content/sentence';
+import { shownSentence } from '../../diagram/content/result/sentence';
 import type { FigureBlock } from '../../formats/svg/figures';
 import { HEADS_PX } from '../../formats/svg/lane-headers';
 import { px } from '../../formats/svg/xml';

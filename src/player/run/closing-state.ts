@@ -1,5 +1,5 @@
 /** Selects the step whose state the figures show beside the sentence at the end of a run. */
-import { shownSentence } from '../../diagram/content/sentence';
+import { shownSentence } from '../../diagram/content/result/sentence';
 import { closesAtSentence } from '../../trace/figures/closing-state';
 import type { OpenRun } from './open-run';
 

@@ -1,7 +1,7 @@
 /** Reads an embedded run, and lays it out for a screen. */
 import { countText } from '../../base/wording/count';
 import { runToEnd } from '../../base/job';
-import { shownSentence } from '../../diagram/content/sentence';
+import { shownSentence } from '../../diagram/content/result/sentence';
 import { createJsonlReader } from '../../formats/jsonl/read';
 import { layOutFigures } from '../../formats/svg/figures';
 import type { FigureBlock } from '../../formats/svg/figures';

@@ -1,5 +1,5 @@
 /** Converts an embedded run to the script from which `describeStop` selects the texts of a step. */
-import { shownSentence } from '../../diagram/content/sentence';
+import { shownSentence } from '../../diagram/content/result/sentence';
 import { mainEventOf } from '../../diagram/structure/moments';
 import { NO_CHOICE, describeStop, scriptNoteOf, stopAt } from '../../trace/stops';
 import type { Place, Script, ScriptNote, ScriptQuestion, StopDescription } from '../../trace/stops';

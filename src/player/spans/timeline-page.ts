@@ -1,6 +1,6 @@
 /** Builds the page of a span trace: its timeline or tree, then a step for each finding and each large row of the time table. */
 import { countText } from '../../base/wording/count';
-import { fitNames } from '../../diagram/content/short-names';
+import { fitNames } from '../../diagram/content/heads/short-names';
 import { fitsIn, textWidthPx } from '../../diagram/layout/labels';
 import { lanesOfPart } from '../../diagram/structure/part';
 import { BOLD_WIDTH_FACTOR } from '../../diagram/frame/ruler';

@@ -23,7 +23,7 @@ import { measuredPx } from './font';
 import { edgesOf, polylinesOf } from './geometry';
 import type { Edge, Point } from './geometry';
 import type { Story } from './stories';
-import { shownSentence } from '../../../src/diagram/content/sentence';
+import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import type { Subject } from '../../../src/diagram/layout/labels';
 
 /** The size of the diagram in a window, and its lane widths. Without a size, the story is drawn as an export. */

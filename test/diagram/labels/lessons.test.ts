@@ -1,7 +1,7 @@
 // @module-tag slow
 /** Checks the messages, votes and clocks in the pictures of the lessons against their traces. */
 import { expect, test } from 'vitest';
-import { arrowText } from '../../../src/diagram/content/arrow-text';
+import { arrowText } from '../../../src/diagram/content/labels/arrow-text';
 import { layOutSteps } from '../../../src/formats/svg/steps';
 import { isOnPath } from '../../../src/notes/course/paths';
 import { poseForVisit } from '../../../src/notes/predictions/all';

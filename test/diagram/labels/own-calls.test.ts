@@ -1,6 +1,6 @@
 /** The labels of the calls and responses of a user's protocol. */
 import { expect, test } from 'vitest';
-import { ownCallText } from '../../../src/diagram/content/own-calls';
+import { ownCallText } from '../../../src/diagram/content/labels/own-calls';
 import { writeMermaid } from '../../../src/formats/mermaid/write';
 import { runScenario } from '../../../src/scenario/run/run';
 import { storyEvents } from '../../../src/trace/story/story';

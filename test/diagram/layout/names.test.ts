@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { laneNameLines, laneName } from '../../../src/diagram/content/lane-names';
-import { distinctNames, fitNames } from '../../../src/diagram/content/short-names';
+import { laneNameLines, laneName } from '../../../src/diagram/content/heads/lane-names';
+import { distinctNames, fitNames } from '../../../src/diagram/content/heads/short-names';
 import { fitText, fitsIn } from '../../../src/diagram/layout/labels';
 import { writeMermaid } from '../../../src/formats/mermaid/write';
 import { writeSvg } from '../../../src/formats/svg/write';

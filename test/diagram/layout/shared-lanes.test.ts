@@ -2,7 +2,7 @@
 /** Which nodes of a story share a lane or have none, and what the drawing then claims. */
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../../src/base/job';
-import { isEvident, laneNameLines } from '../../../src/diagram/content/lane-names';
+import { isEvident, laneNameLines } from '../../../src/diagram/content/heads/lane-names';
 import { fitsIn } from '../../../src/diagram/layout/labels';
 import { compareNodes } from '../../../src/diagram/structure/equal-nodes';
 import { laneOrder } from '../../../src/diagram/structure/lane-order';

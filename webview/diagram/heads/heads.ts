@@ -3,12 +3,12 @@
  * focusable and draggable, and have a VS Code context menu. The head of a shared lane has a button that expands it. A
  * chip after them shows the number of hidden lanes.
  */
-import { headFacts } from '../../../src/diagram/content/head-facts';
-import type { HeadFacts, HeadTime } from '../../../src/diagram/content/head-facts';
-import { STATUS_TEXT, headSubtitle, headTooltip } from '../../../src/diagram/content/head-text';
-import { ICON_SPACE_PX, iconPlaceOf } from '../../../src/diagram/content/icon-place';
-import type { IconPlace } from '../../../src/diagram/content/icon-place';
-import { ICON_PATHS, ICON_PX } from '../../../src/diagram/content/icons';
+import { headFacts } from '../../../src/diagram/content/heads/head-facts';
+import type { HeadFacts, HeadTime } from '../../../src/diagram/content/heads/head-facts';
+import { STATUS_TEXT, headSubtitle, headTooltip } from '../../../src/diagram/content/heads/head-text';
+import { ICON_SPACE_PX, iconPlaceOf } from '../../../src/diagram/content/heads/icon-place';
+import type { IconPlace } from '../../../src/diagram/content/heads/icon-place';
+import { ICON_PATHS, ICON_PX } from '../../../src/diagram/content/heads/icons';
 import { NAME_SCALE } from '../../../src/diagram/fit';
 import type { Ruler } from '../../../src/diagram/frame/ruler';
 import { fitsIn, textWidthPx } from '../../../src/diagram/layout/labels';
@@ -19,7 +19,7 @@ import type { LaneActions } from '../../store/view/lane-actions';
 import { truncatedLine } from '../../../src/base/wording/text';
 import type { Run } from '../../store/store';
 import { listenToHeads } from './heads-moves';
-import { laneNameLines } from '../../../src/diagram/content/lane-names';
+import { laneNameLines } from '../../../src/diagram/content/heads/lane-names';
 import { listText } from '../../../src/trace/labels/wording';
 import { laneContext } from '../../store/host/menu-context';
 

@@ -13,7 +13,7 @@ import { truncatedLine } from '../../../src/base/wording/text';
 import type { Store } from '../../store/store';
 import type { Frame, Stroke } from '../../../src/diagram/frame/frame';
 import { formatDuration } from '../../../src/base/wording/duration';
-import { laneName } from '../../../src/diagram/content/lane-names';
+import { laneName } from '../../../src/diagram/content/heads/lane-names';
 import { fitsIn } from '../../../src/diagram/layout/labels';
 import { hasAuthoredCrosses } from '../../../src/trace/authored';
 

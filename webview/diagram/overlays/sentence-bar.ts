@@ -1,5 +1,5 @@
 /** The bar below the diagram with the one sentence about the run. A click on it goes to its step. */
-import { shownSentence, lookOfSentence } from '../../../src/diagram/content/sentence';
+import { shownSentence, lookOfSentence } from '../../../src/diagram/content/result/sentence';
 import { isNodeView } from '../../../src/diagram/scene/viewpoint';
 import type { ResultBar } from '../../../src/trace/compare/stated-outcome';
 import type { Sentence } from '../../../src/trace/sentence';

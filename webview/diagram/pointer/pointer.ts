@@ -12,7 +12,7 @@ import { emit } from '../../ui/emit';
 import { clockTime } from '../../../src/base/wording/clock-time';
 import { formatMoment } from '../../../src/base/wording/time';
 import { eventSentence } from '../../../src/diagram/labels/event-labels';
-import { foldLabel } from '../../../src/diagram/content/fold-labels';
+import { foldLabel } from '../../../src/diagram/content/labels/fold-labels';
 import { eventRef, isTimed } from '../../store/run/event-labels';
 import type { Run, Store } from '../../store/store';
 import type { UnavailableCommands } from '../../store/host/offers';

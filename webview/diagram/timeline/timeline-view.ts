@@ -3,7 +3,7 @@
  * of the trace. `viewport.ts` has the zoom and the scroll position.
  */
 import { truncatedLine } from '../../../src/base/wording/text';
-import { fitNames } from '../../../src/diagram/content/short-names';
+import { fitNames } from '../../../src/diagram/content/heads/short-names';
 import { BOLD_WIDTH_FACTOR } from '../../../src/diagram/frame/ruler';
 import { barOfSpan, barOnLane } from '../../../src/diagram/timeline/bars';
 import { drawTimeline } from '../../../src/diagram/timeline/draw';

@@ -1,5 +1,5 @@
 /** Computes the sizes of the lanes, their heads and the gutter. */
-import { ICON_SPACE_PX } from '../../../src/diagram/content/icon-place';
+import { ICON_SPACE_PX } from '../../../src/diagram/content/heads/icon-place';
 import { NAME_SCALE, TRAIL_PX, fitLanes } from '../../../src/diagram/fit';
 import { gutterPxOf } from '../../../src/diagram/gutter-width';
 import { heightOf } from '../../../src/diagram/layout/axis';

@@ -2,8 +2,8 @@
  * Positions the viewport. It follows the current step, and keeps the same content in view when the layout, the run or
  * the viewport size changes.
  */
-import { endingEventOf } from '../../../src/diagram/content/ring-event';
-import { shownSentence } from '../../../src/diagram/content/sentence';
+import { endingEventOf } from '../../../src/diagram/content/result/ring-event';
+import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import { pointOf } from '../../../src/diagram/frame/mark-positions';
 import { eventsBetween, timeAt, yOf, yOfTime } from '../../../src/diagram/layout/axis';
 import { laneX } from '../../../src/diagram/layout/lanes';

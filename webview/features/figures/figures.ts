@@ -5,7 +5,7 @@
 import { html, nothing, render } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { formatTime } from '../../../src/base/wording/time';
-import { shownSentence } from '../../../src/diagram/content/sentence';
+import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import { FIGURE_FONT_PX, drawFigure } from '../../../src/diagram/figures/large';
 import { withValueColours } from '../../../src/diagram/figures/value-colours';
 import type { Layer } from '../../../src/diagram/frame/layer';

@@ -6,7 +6,7 @@ import { html, nothing, render } from 'lit';
 import type { TemplateResult } from 'lit';
 import { locationRemark } from '../../../src/base/wording/note-location';
 import { truncatedLine } from '../../../src/base/wording/text';
-import { shownSentence } from '../../../src/diagram/content/sentence';
+import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { KIND } from '../../../src/trace/trace';
 import { hasResultStop, isAtResult } from '../../store/steps/lesson';

@@ -1,5 +1,5 @@
 /** Draws the heads of a run's lanes: an icon beside each name, or a coloured box for the service of a span trace. */
-import { ICON_PATHS, ICON_PX } from '../../../src/diagram/content/icons';
+import { ICON_PATHS, ICON_PX } from '../../../src/diagram/content/heads/icons';
 import type { RunRows } from '../../../src/diagram/content/sequence/rows';
 import type { SequenceSigns } from '../../../src/diagram/content/sequence/signs';
 import type { Subtitle } from './head-subtitles';

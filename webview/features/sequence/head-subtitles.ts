@@ -1,7 +1,7 @@
 /** Writes the present role, status and clock below the names of a simulation's heads, without running Mermaid again. */
-import { headFacts, stepTime } from '../../../src/diagram/content/head-facts';
-import type { HeadFacts } from '../../../src/diagram/content/head-facts';
-import { headSubtitle, headTooltip } from '../../../src/diagram/content/head-text';
+import { headFacts, stepTime } from '../../../src/diagram/content/heads/head-facts';
+import type { HeadFacts } from '../../../src/diagram/content/heads/head-facts';
+import { headSubtitle, headTooltip } from '../../../src/diagram/content/heads/head-text';
 import type { SequenceSigns } from '../../../src/diagram/content/sequence/signs';
 import { textWidthPx } from '../../../src/diagram/layout/labels';
 import type { Run, Store } from '../../store/store';

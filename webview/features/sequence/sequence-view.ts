@@ -24,7 +24,7 @@
  */
 import { LitElement, css, html, nothing } from 'lit';
 import type { PropertyValues, TemplateResult } from 'lit';
-import type { HeadFacts } from '../../../src/diagram/content/head-facts';
+import type { HeadFacts } from '../../../src/diagram/content/heads/head-facts';
 import type { SequenceSigns } from '../../../src/diagram/content/sequence/signs';
 import { zoomOf } from '../../ui/css-zoom';
 import { glyph } from '../../ui/glyphs';

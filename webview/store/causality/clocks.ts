@@ -3,8 +3,8 @@
  * appear late. A long one is computed between frames; readings are undefined until then, and listeners are notified.
  * While the story is shown, the readings are those of its marks.
  */
-import { storyClocks, suppliesClocks } from '../../../src/diagram/content/story-clocks';
-import type { StoryClocks } from '../../../src/diagram/content/story-clocks';
+import { storyClocks, suppliesClocks } from '../../../src/diagram/content/clocks/story-clocks';
+import type { StoryClocks } from '../../../src/diagram/content/clocks/story-clocks';
 import { createHybridClocks } from '../../../src/trace/clocks/hybrid';
 import type { HybridClocks, HybridReading } from '../../../src/trace/clocks/hybrid';
 import { createLamportClocks } from '../../../src/trace/clocks/lamport';

@@ -1,5 +1,5 @@
 /** Decides whether a run is shown as a lesson, and whether the reader is at its ending. */
-import { shownSentence } from '../../../src/diagram/content/sentence';
+import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import { END_KEY } from '../../../src/trace/stops';
 import { isLastStep } from './step-position';
 import type { Run, Store } from '../store';

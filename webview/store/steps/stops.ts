@@ -1,6 +1,6 @@
 /** Converts the current run to the script of `describeStop`, and moves between its stops. */
 import { isLinkNote } from '../../../src/base/wording/link-note';
-import { shownSentence } from '../../../src/diagram/content/sentence';
+import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import { isFutureHidden, isNodeView } from '../../../src/diagram/scene/viewpoint';
 import { eventOfRow, nearestVisible, rowCount } from '../../../src/diagram/structure/rows';
 import type { PinnedNote } from '../../../src/rpc/messages';

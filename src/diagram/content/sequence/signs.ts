@@ -1,5 +1,5 @@
 /** The signs of the story that Mermaid's syntax cannot express. The view adds them to Mermaid's picture. */
-import type { HeadFacts } from '../head-facts';
+import type { HeadFacts } from '../heads/head-facts';
 import type { RunRows } from './rows';
 
 export interface SequenceSigns {

@@ -3,7 +3,7 @@ import type { ChangeSource } from '../../../trace/state/track-changes';
 import { lateVotes } from '../../../trace/quorums/late-votes';
 import { quorumChanges } from '../../../trace/quorums/quorum-changes';
 import { legacyQueueSource } from '../../../trace/legacy-facts';
-import { clockErrors } from '../clock-error';
+import { clockErrors } from '../heads/clock-error';
 import { smallFigures } from './figures';
 import { lease } from './lease';
 import { rejects } from './rejects';

@@ -1,5 +1,5 @@
 /** Spreads the lanes over the width of the view. Each gap first gets what its texts need, and the rest evens them out. */
-import { ICON_PX } from '../../../../src/diagram/content/icons';
+import { ICON_PX } from '../../../../src/diagram/content/heads/icons';
 import type { Row, RunRows } from '../../../../src/diagram/content/sequence/rows';
 import { SEQUENCE_LAYOUT } from '../../../../src/diagram/sequence-layout';
 import { ARC } from '../mermaid-svg';

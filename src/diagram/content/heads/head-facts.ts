@@ -1,17 +1,17 @@
 /** The facts in the head of a lane. The editor, the player, an SVG and Mermaid only fit them into their space. */
-import type { NodeIcon } from '../../base/node-icon';
-import { bandLookOf } from '../../trace/labels/role-styles';
-import { bandShow } from '../../trace/periods/roles';
-import { KIND } from '../../trace/trace';
-import type { TraceHeader } from '../../trace/trace';
-import { statusAt } from '../scene/node-status';
-import type { LaneStatus } from '../scene/node-status';
-import type { Scene } from '../scene/scene';
-import { isNodeView } from '../scene/viewpoint';
-import type { RowAxis } from '../structure/row-axis';
+import type { NodeIcon } from '../../../base/node-icon';
+import { bandLookOf } from '../../../trace/labels/role-styles';
+import { bandShow } from '../../../trace/periods/roles';
+import { KIND } from '../../../trace/trace';
+import type { TraceHeader } from '../../../trace/trace';
+import { statusAt } from '../../scene/node-status';
+import type { LaneStatus } from '../../scene/node-status';
+import type { Scene } from '../../scene/scene';
+import { isNodeView } from '../../scene/viewpoint';
+import type { RowAxis } from '../../structure/row-axis';
 import { clockErrorAt } from './clock-error';
 import type { ClockError } from './clock-error';
-import { clientClass } from './colours';
+import { clientClass } from '../colours/colours';
 import { iconOf } from './icons';
 import { roundWord } from './roles';
 

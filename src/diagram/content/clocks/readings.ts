@@ -2,24 +2,24 @@
  * The cards of clock readings. In a short story, an uncertainty interval is a bar, below the bar of the reading that it
  * must follow, so that commit wait shows as two bars that no longer overlap.
  */
-import { formatTime } from '../../base/wording/time';
-import { isProcessEvent } from '../../trace/causality';
-import { boundsOf, violatesBounds } from '../../trace/clocks/bounds';
-import type { ReadingBounds } from '../../trace/clocks/bounds';
-import { computedTexts } from '../../trace/clocks/labels';
-import { KIND } from '../../trace/trace';
-import type { EventDetails } from '../../trace/trace';
-import { hasClockErrors, hasClockOffset } from './clock-error';
-import { isHidden } from '../structure/rows';
-import { isTimed } from '../scene/scene';
-import type { Scene } from '../scene/scene';
-import { isNodeView } from '../scene/viewpoint';
-import type { StripRange } from './range';
-import { timerStartOf } from './timers';
-import type { IntervalBar, Item } from './items';
+import { formatTime } from '../../../base/wording/time';
+import { isProcessEvent } from '../../../trace/causality';
+import { boundsOf, violatesBounds } from '../../../trace/clocks/bounds';
+import type { ReadingBounds } from '../../../trace/clocks/bounds';
+import { computedTexts } from '../../../trace/clocks/labels';
+import { KIND } from '../../../trace/trace';
+import type { EventDetails } from '../../../trace/trace';
+import { hasClockErrors, hasClockOffset } from '../heads/clock-error';
+import { isHidden } from '../../structure/rows';
+import { isTimed } from '../../scene/scene';
+import type { Scene } from '../../scene/scene';
+import { isNodeView } from '../../scene/viewpoint';
+import type { StripRange } from '../range';
+import { timerStartOf } from '../timers';
+import type { IntervalBar, Item } from '../items';
 import { roundBetween } from './row-times';
-import type { ClockMode, Readings } from '../../trace/clocks/labels';
-import { shortText } from '../../base/wording/text';
+import type { ClockMode, Readings } from '../../../trace/clocks/labels';
+import { shortText } from '../../../base/wording/text';
 
 /** The content of a card. */
 export interface CardContent {

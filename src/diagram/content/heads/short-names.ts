@@ -2,8 +2,8 @@
  * Abbreviates node names. Generated names often share a prefix (`42795@storeThread[worker-1,5,main]`) and would be
  * identical if truncated at the end, so their prefix is elided instead.
  */
-import { firstWhere } from '../../base/structures/binary-search';
-import { addTo } from '../../base/structures/collections';
+import { firstWhere } from '../../../base/structures/binary-search';
+import { addTo } from '../../../base/structures/collections';
 
 /** Whether there is space for a text. */
 export type Fits = (text: string) => boolean;

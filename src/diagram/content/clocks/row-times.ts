@@ -1,8 +1,8 @@
 /** Rounds the times of a story to the digits that are needed to tell neighbouring rows apart. */
-import { firstWhere } from '../../base/structures/binary-search';
-import type { Columns } from '../../trace/trace';
-import type { Moments } from '../structure/moments';
-import { SAME_INSTANT_US } from '../structure/long-waits';
+import { firstWhere } from '../../../base/structures/binary-search';
+import type { Columns } from '../../../trace/trace';
+import type { Moments } from '../../structure/moments';
+import { SAME_INSTANT_US } from '../../structure/long-waits';
 
 /** Returns the time of an event in microseconds. Without `moments`, it is exact. */
 export function roundedTime(moments: Moments | undefined, { t }: Pick<Columns, 't'>, event: number): number {

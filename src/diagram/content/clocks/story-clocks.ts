@@ -2,18 +2,18 @@
  * The logical clocks of a story, which a reader can compute from its picture: each lane is a process, each mark is one
  * event, and each arrow is a message. The clocks in src/trace/clocks count every event instead, including hidden ones.
  */
-import { isProcessEvent } from '../../trace/causality';
-import { INITIAL_TIME, afterEvent, afterReceive, compareHybrid } from '../../trace/clocks/hybrid';
-import type { HybridReading } from '../../trace/clocks/hybrid';
-import type { Readings } from '../../trace/clocks/labels';
-import type { VectorReading } from '../../trace/clocks/vector';
-import type { WallClocks } from '../../trace/clocks/wall';
-import { KIND } from '../../trace/trace';
-import type { Columns, Trace } from '../../trace/trace';
-import { laneIndexOf, nodeAt } from '../structure/lane-list';
-import type { LaneList } from '../structure/lane-list';
-import type { Moments } from '../structure/moments';
-import { STATUS_KINDS } from '../scene/node-status';
+import { isProcessEvent } from '../../../trace/causality';
+import { INITIAL_TIME, afterEvent, afterReceive, compareHybrid } from '../../../trace/clocks/hybrid';
+import type { HybridReading } from '../../../trace/clocks/hybrid';
+import type { Readings } from '../../../trace/clocks/labels';
+import type { VectorReading } from '../../../trace/clocks/vector';
+import type { WallClocks } from '../../../trace/clocks/wall';
+import { KIND } from '../../../trace/trace';
+import type { Columns, Trace } from '../../../trace/trace';
+import { laneIndexOf, nodeAt } from '../../structure/lane-list';
+import type { LaneList } from '../../structure/lane-list';
+import type { Moments } from '../../structure/moments';
+import { STATUS_KINDS } from '../../scene/node-status';
 
 export interface StoryClocks extends Readings {
   hybrid(event: number): HybridReading | undefined;

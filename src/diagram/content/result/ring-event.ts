@@ -1,15 +1,15 @@
 /** Finds the event that has the ring of a story. The reader must be able to see what happened there. */
-import { isFinalCheck } from '../../trace/final-checks';
-import { KIND } from '../../trace/trace';
-import type { EventDetails } from '../../trace/trace';
-import { markAt } from './calls';
-import type { RowAxis } from '../structure/row-axis';
-import { isHidden } from '../structure/rows';
-import { eventsAtMark } from '../structure/positions';
-import type { Scene } from '../scene/scene';
+import { isFinalCheck } from '../../../trace/final-checks';
+import { KIND } from '../../../trace/trace';
+import type { EventDetails } from '../../../trace/trace';
+import { markAt } from '../labels/calls';
+import type { RowAxis } from '../../structure/row-axis';
+import { isHidden } from '../../structure/rows';
+import { eventsAtMark } from '../../structure/positions';
+import type { Scene } from '../../scene/scene';
 import { shownSentence, recovers } from './sentence';
-import type { TextFrame } from './text-frame';
-import { momentsOf } from '../structure/row-axis';
+import type { TextFrame } from '../text-frame';
+import { momentsOf } from '../../structure/row-axis';
 
 interface Story {
   readonly scene: Scene;

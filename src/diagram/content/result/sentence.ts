@@ -1,9 +1,9 @@
 /** The one sentence below a diagram: the verdict of the scenario, or else the first violation. */
-import type { Sentence } from '../../trace/lesson';
-import type { EventDetails } from '../../trace/trace';
-import { truncatedLine } from '../../base/wording/text';
-import type { Scene } from '../scene/scene';
-import { isFutureHidden, isNodeView } from '../scene/viewpoint';
+import type { Sentence } from '../../../trace/lesson';
+import type { EventDetails } from '../../../trace/trace';
+import { truncatedLine } from '../../../base/wording/text';
+import type { Scene } from '../../scene/scene';
+import { isFutureHidden, isNodeView } from '../../scene/viewpoint';
 
 const MAX_CHARS = 240;
 

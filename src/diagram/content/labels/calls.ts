@@ -3,15 +3,15 @@
  * need no label of their own. They keep it if the message does not carry what they say, as with a quorum read, whose
  * result comes from several responses.
  */
-import { RESPONSE_SUFFIX } from '../../base/response-type';
-import { KIND } from '../../trace/trace';
-import type { Plain } from '../../trace/trace';
-import { detailIn, labelAt } from './text-frame';
-import type { TextFrame } from './text-frame';
-import { momentsOf } from '../structure/row-axis';
-import { markOf } from '../structure/moments';
-import { isHidden } from '../structure/rows';
-import { carries } from '../../trace/labels/body-value';
+import { RESPONSE_SUFFIX } from '../../../base/response-type';
+import { KIND } from '../../../trace/trace';
+import type { Plain } from '../../../trace/trace';
+import { detailIn, labelAt } from '../text-frame';
+import type { TextFrame } from '../text-frame';
+import { momentsOf } from '../../structure/row-axis';
+import { markOf } from '../../structure/moments';
+import { isHidden } from '../../structure/rows';
+import { carries } from '../../../trace/labels/body-value';
 
 /** Returns the send whose arrow stands for a call or a return, or -1 if the event needs its own label. */
 export function sendStandingFor(frame: TextFrame, event: number): number {

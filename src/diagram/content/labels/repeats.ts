@@ -1,7 +1,7 @@
 /** Finds the labels of a story that say no more than the arrows at their mark, such as “write: ok” at “Written: ok”. */
-import { KIND } from '../../trace/trace';
-import { labelAt } from './text-frame';
-import type { TextFrame } from './text-frame';
+import { KIND } from '../../../trace/trace';
+import { labelAt } from '../text-frame';
+import type { TextFrame } from '../text-frame';
 
 /** Words that an arrow implies. */
 const IMPLIED = new Set(['the', 'its', 'and', 'to', 'of', 'on', 'from', 'for', 'gets', 'accepts', 'receives', 'sends']);

@@ -1,9 +1,9 @@
 /** The label of a network partition. */
-import type { detailIn } from './text-frame';
-import { markText } from '../../trace/labels/mark-text';
-import type { Scene } from '../scene/scene';
-import { hasTime, isTimed } from '../scene/scene';
-import { formatDuration } from '../../base/wording/duration';
+import type { detailIn } from '../text-frame';
+import { markText } from '../../../trace/labels/mark-text';
+import type { Scene } from '../../scene/scene';
+import { hasTime, isTimed } from '../../scene/scene';
+import { formatDuration } from '../../../base/wording/duration';
 
 export function partitionText(sides: ReturnType<typeof detailIn>, duration: string): string {
   const name = markText('partition', '', undefined);

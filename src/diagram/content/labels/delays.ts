@@ -1,9 +1,9 @@
 /** Finds the messages whose label says that they are delayed, because their arrow does not show the time in transit. */
-import { addTo } from '../../base/structures/collections';
-import { hasTime, isTimed } from '../scene/scene';
-import type { Scene } from '../scene/scene';
-import { KIND } from '../../trace/trace';
-import { isClusterLog } from '../../trace/cluster/report';
+import { addTo } from '../../../base/structures/collections';
+import { hasTime, isTimed } from '../../scene/scene';
+import type { Scene } from '../../scene/scene';
+import { KIND } from '../../../trace/trace';
+import { isClusterLog } from '../../../trace/cluster/report';
 
 /** A message is slow if it takes this many times as long as another, and at least `MIN_DELAY_US` more. */
 const DELAY_FACTOR = 3;

@@ -1,9 +1,9 @@
 /** How wrong a node's wall clock is, for the head of its lane. A change's values are the offset and the drift. */
-import type { ChangeSource } from '../../trace/state/track-changes';
-import { KIND } from '../../trace/trace';
-import type { EventDetails, TraceClock, TraceHeader } from '../../trace/trace';
-import { formatDuration } from '../../base/wording/duration';
-import type { Scene } from '../scene/scene';
+import type { ChangeSource } from '../../../trace/state/track-changes';
+import { KIND } from '../../../trace/trace';
+import type { EventDetails, TraceClock, TraceHeader } from '../../../trace/trace';
+import { formatDuration } from '../../../base/wording/duration';
+import type { Scene } from '../../scene/scene';
 
 type ClockScene = Pick<Scene, 'info' | 'tracks'>;
 

@@ -1,9 +1,9 @@
 /** Labels of folds. */
-import type { Fold } from '../structure/folds';
-import { grouped } from '../../base/wording/count';
-import { formatTime } from '../../base/wording/time';
-import { isTimed } from '../scene/scene';
-import type { Scene } from '../scene/scene';
+import type { Fold } from '../../structure/folds';
+import { grouped } from '../../../base/wording/count';
+import { formatTime } from '../../../base/wording/time';
+import { isTimed } from '../../scene/scene';
+import type { Scene } from '../../scene/scene';
 
 /** `Heartbeat: 12 rounds, 48 messages, 1.2 s` */
 export function foldLabel(scene: Pick<Scene, 'info' | 'columns'>, { from, to, rounds, messages, label }: Fold): string {

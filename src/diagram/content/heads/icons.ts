@@ -1,6 +1,6 @@
 /** The icons of the nodes. Each is one filled and stroked path in a square of `ICON_PX`. */
-import type { NodeIcon } from '../../base/node-icon';
-import type { TraceHeader } from '../../trace/trace';
+import type { NodeIcon } from '../../../base/node-icon';
+import type { TraceHeader } from '../../../trace/trace';
 
 export const ICON_PX = 16;
 

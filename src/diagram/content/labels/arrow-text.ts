@@ -1,17 +1,17 @@
 /** The text of an arrow: the model's phrase, or else the message type with a value. */
-import { formatTime } from '../../base/wording/time';
-import { KIND } from '../../trace/trace';
-import type { Plain, PlainObject, TagShow } from '../../trace/trace';
-import { detailIn, labelAt } from './text-frame';
-import type { TextFrame } from './text-frame';
-import { bodyValue } from '../../trace/labels/body-value';
+import { formatTime } from '../../../base/wording/time';
+import { KIND } from '../../../trace/trace';
+import type { Plain, PlainObject, TagShow } from '../../../trace/trace';
+import { detailIn, labelAt } from '../text-frame';
+import type { TextFrame } from '../text-frame';
+import { bodyValue } from '../../../trace/labels/body-value';
 import { operationOn } from './calls';
-import { markText } from '../../trace/labels/mark-text';
-import { shortText } from '../../base/wording/text';
-import { vectorOn } from './vector-clocks';
-import { isRecord } from '../../base/plain';
+import { markText } from '../../../trace/labels/mark-text';
+import { shortText } from '../../../base/wording/text';
+import { vectorOn } from '../clocks/vector-clocks';
+import { isRecord } from '../../../base/plain';
 import { ownCallText } from './own-calls';
-import { operationLabelAt } from '../../trace/span-report/event-span';
+import { operationLabelAt } from '../../../trace/span-report/event-span';
 
 export interface ArrowText {
   /** The phrase or the type. */

@@ -1,10 +1,10 @@
 /** Colour classes. A message has the colour of the client whose operation caused it. The style sheet sets `--hue`. */
-import { KIND } from '../../trace/trace';
-import type { Columns, EventDetails, Plain } from '../../trace/trace';
-import type { Scene } from '../scene/scene';
-import { fieldOf } from '../../trace/state/state-fields';
-import { decodeColour } from '../../trace/figures/data';
-import { liarOf } from './roles';
+import { KIND } from '../../../trace/trace';
+import type { Columns, EventDetails, Plain } from '../../../trace/trace';
+import type { Scene } from '../../scene/scene';
+import { fieldOf } from '../../../trace/state/state-fields';
+import { decodeColour } from '../../../trace/figures/data';
+import { liarOf } from '../heads/roles';
 
 type ColouredScene = Pick<Scene, 'columns' | 'info'>;
 type OperationScene = ColouredScene & Pick<Scene, 'details'>;

@@ -1,9 +1,9 @@
 /** The label of a call in a user's protocol: its name, and a small object or one short value. The caption has all arguments. */
-import { isRecord } from '../../base/plain';
-import { RESPONSE_SUFFIX, emptyResultPhrase } from '../../base/response-type';
-import { fieldLabel } from '../../trace/labels/field-labels';
-import { proseValue, wholeText } from '../../trace/labels/wording';
-import type { Plain, PlainObject, Trace } from '../../trace/trace';
+import { isRecord } from '../../../base/plain';
+import { RESPONSE_SUFFIX, emptyResultPhrase } from '../../../base/response-type';
+import { fieldLabel } from '../../../trace/labels/field-labels';
+import { proseValue, wholeText } from '../../../trace/labels/wording';
+import type { Plain, PlainObject, Trace } from '../../../trace/trace';
 
 const MAX_VALUE_CHARS = 14;
 const MAX_OBJECT_CHARS = 36;

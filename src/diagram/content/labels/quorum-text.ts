@@ -1,15 +1,15 @@
 /** What a story says about the rounds of a quorum. */
-import type { TextFrame } from './text-frame';
-import { quorumChanges, quorumRowAt } from '../../trace/quorums/quorum-changes';
-import { momentsOf } from '../structure/row-axis';
-import { isHidden } from '../structure/rows';
-import type { Scene } from '../scene/scene';
-import type { QuorumRow } from '../../trace/quorums/quorum-row';
-import { KIND } from '../../trace/trace';
-import type { EventDetails } from '../../trace/trace';
-import type { Moment } from '../structure/moments';
-import { isDrawnByOwner } from '../structure/shared-lanes';
-import { shownSentence } from './sentence';
+import type { TextFrame } from '../text-frame';
+import { quorumChanges, quorumRowAt } from '../../../trace/quorums/quorum-changes';
+import { momentsOf } from '../../structure/row-axis';
+import { isHidden } from '../../structure/rows';
+import type { Scene } from '../../scene/scene';
+import type { QuorumRow } from '../../../trace/quorums/quorum-row';
+import { KIND } from '../../../trace/trace';
+import type { EventDetails } from '../../../trace/trace';
+import type { Moment } from '../../structure/moments';
+import { isDrawnByOwner } from '../../structure/shared-lanes';
+import { shownSentence } from '../result/sentence';
 
 /** Max number of later rows of a lane that are searched for one of the same round. */
 const MAX_LOOKAHEAD = 16;

@@ -1,11 +1,11 @@
 /** The words at the ring of a story, in the space-time diagram and in the sequence diagram. */
-import { truncatedLine } from '../../base/wording/text';
-import { mainClause } from '../../trace/labels/caption';
-import { MAX_RESULT_CHARS, resultOf } from '../../trace/sentence';
-import type { Sentence } from '../../trace/sentence';
-import { KIND } from '../../trace/trace';
-import type { Scene } from '../scene/scene';
-import { captionSourceIn } from './caption-source';
+import { truncatedLine } from '../../../base/wording/text';
+import { mainClause } from '../../../trace/labels/caption';
+import { MAX_RESULT_CHARS, resultOf } from '../../../trace/sentence';
+import type { Sentence } from '../../../trace/sentence';
+import { KIND } from '../../../trace/trace';
+import type { Scene } from '../../scene/scene';
+import { captionSourceIn } from '../caption-source';
 import { recovers, shownSentence } from './sentence';
 
 /** Returns the result that the sentence states, or else a description of its event. '' means no label. */

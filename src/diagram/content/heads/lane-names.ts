@@ -1,10 +1,10 @@
 /** The names of lanes, abbreviated or wrapped for the space that they have. */
-import { firstWhere } from '../../base/structures/binary-search';
-import { nodesAt } from '../structure/lane-list';
-import type { LaneList } from '../structure/lane-list';
+import { firstWhere } from '../../../base/structures/binary-search';
+import { nodesAt } from '../../structure/lane-list';
+import type { LaneList } from '../../structure/lane-list';
 import { distinctNames } from './short-names';
 import type { Fits } from './short-names';
-import type { Scene } from '../scene/scene';
+import type { Scene } from '../../scene/scene';
 
 type Columns = Pick<Scene['columns'], 'nodes'>;
 

@@ -1,23 +1,23 @@
 /** Chooses the label of an event. The space-time diagram and the sequence diagram both use it. */
-import { formatDuration } from '../../base/wording/duration';
-import { markText } from '../../trace/labels/mark-text';
-import { changeAt } from '../../trace/state/track-changes';
-import { KIND, kindOf } from '../../trace/trace';
-import { shownSentence } from './sentence';
-import { fateNames } from './fate';
-import { settingOf } from './head-facts';
-import { detailIn, labelAt } from './text-frame';
-import type { TextFrame } from './text-frame';
-import { isMessageEvent } from '../../trace/kinds';
-import { positionOf } from '../structure/positions';
+import { formatDuration } from '../../../base/wording/duration';
+import { markText } from '../../../trace/labels/mark-text';
+import { changeAt } from '../../../trace/state/track-changes';
+import { KIND, kindOf } from '../../../trace/trace';
+import { shownSentence } from '../result/sentence';
+import { fateNames } from '../fate';
+import { settingOf } from '../heads/head-facts';
+import { detailIn, labelAt } from '../text-frame';
+import type { TextFrame } from '../text-frame';
+import { isMessageEvent } from '../../../trace/kinds';
+import { positionOf } from '../../structure/positions';
 import { isSuperseded } from './quorum-text';
-import { isTimed } from '../scene/scene';
-import { timerStartOf } from './timers';
-import { hasSmallFigure } from './tracks/figures';
-import { roleClassAt } from './tracks/role';
+import { isTimed } from '../../scene/scene';
+import { timerStartOf } from '../timers';
+import { hasSmallFigure } from '../tracks/figures';
+import { roleClassAt } from '../tracks/role';
 import { markAt, sendStandingFor } from './calls';
 import { repeatsArrows } from './repeats';
-import { roundWord } from './roles';
+import { roundWord } from '../heads/roles';
 
 export interface MarkLabel {
   readonly text: string;

@@ -1,7 +1,7 @@
 /** Decides where the heads have their icons. The place is the same for all lanes and steps, and adds no height. */
-import type { Scene } from '../scene/scene';
-import { nodeAt } from '../structure/lane-list';
-import type { LaneList } from '../structure/lane-list';
+import type { Scene } from '../../scene/scene';
+import { nodeAt } from '../../structure/lane-list';
+import type { LaneList } from '../../structure/lane-list';
 import { hasClockErrors } from './clock-error';
 import { headFacts } from './head-facts';
 import { headSubtitle } from './head-text';

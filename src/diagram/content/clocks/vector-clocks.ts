@@ -1,11 +1,11 @@
 /** A vector clock in the phrase of a message becomes a row of boxes: one for each node, in the order of the lanes. */
-import { isRecord } from '../../base/plain';
-import { colourCode } from '../../trace/figures/data';
-import type { Box } from '../../trace/figures/data';
-import { formatValue } from '../../trace/labels/phrases';
-import type { Plain, PlainObject } from '../../trace/trace';
-import { detailIn, nodesIn } from './text-frame';
-import type { TextFrame } from './text-frame';
+import { isRecord } from '../../../base/plain';
+import { colourCode } from '../../../trace/figures/data';
+import type { Box } from '../../../trace/figures/data';
+import { formatValue } from '../../../trace/labels/phrases';
+import type { Plain, PlainObject } from '../../../trace/trace';
+import { detailIn, nodesIn } from '../text-frame';
+import type { TextFrame } from '../text-frame';
 
 const VECTOR_FIELD = /vector|version|clock/i;
 const MAX_ENTRIES = 6;

@@ -9,12 +9,12 @@
  *
  * The rule reads only the run itself, so it needs no experiments.
  */
-import { KIND } from '../../trace/trace';
-import { markAt } from './calls';
-import { ringedEvent } from './ring-event';
-import { liarOf } from './roles';
-import { ownerOf } from '../structure/lane-list';
-import type { TextFrame } from './text-frame';
+import { KIND } from '../../../trace/trace';
+import { markAt } from '../labels/calls';
+import { ringedEvent } from '../result/ring-event';
+import { liarOf } from '../heads/roles';
+import { ownerOf } from '../../structure/lane-list';
+import type { TextFrame } from '../text-frame';
 
 /** A story is crowded from this many lanes and arrows on. */
 const CROWDED = { lanes: 4, arrows: 10 };

@@ -1,12 +1,12 @@
 /** The words and kinds of the roles that the role track (tracks/role.ts) has found. */
-import { deepEqual } from '../../base/plain';
-import { bandLookOf } from '../../trace/labels/role-styles';
-import type { Changes } from '../../trace/state/track-changes';
-import { KIND } from '../../trace/trace';
-import type { BandLook, EventDetails, Plain } from '../../trace/trace';
-import type { Scene } from '../scene/scene';
-import { bandShow } from '../../trace/periods/roles';
-import { isNodeView } from '../scene/viewpoint';
+import { deepEqual } from '../../../base/plain';
+import { bandLookOf } from '../../../trace/labels/role-styles';
+import type { Changes } from '../../../trace/state/track-changes';
+import { KIND } from '../../../trace/trace';
+import type { BandLook, EventDetails, Plain } from '../../../trace/trace';
+import type { Scene } from '../../scene/scene';
+import { bandShow } from '../../../trace/periods/roles';
+import { isNodeView } from '../../scene/viewpoint';
 
 /** Max distance in events between two messages that are compared. */
 const MAX_DISTANCE = 200;
