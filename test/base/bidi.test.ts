@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mermaidName, mermaidText } from '../../src/formats/mermaid/escape';
+import { mermaidName, mermaidText } from '../../src/formats/mermaid/syntax/escape';
 import { xmlText } from '../../src/formats/svg/xml';
 import { isolateRtl } from '../../src/base/wording/bidi';
 import { eventSentence } from '../../src/diagram/labels/event-labels';

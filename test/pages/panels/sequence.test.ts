@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { openPanels } from './harness';
 import type { Panels } from './harness';
-import { mermaidName, mermaidText } from '../../../src/formats/mermaid/escape';
+import { mermaidName, mermaidText } from '../../../src/formats/mermaid/syntax/escape';
 import { sequenceSource } from './samples';
 
 let panels: Panels;
