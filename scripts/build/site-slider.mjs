@@ -42,7 +42,7 @@ const WIDTHS_PX = { phone: 328, laptop: 580 };
 const MAX_STORY_PX = 320;
 
 export const SLIDER_STYLE = `${RULES}
-${readFileSync(join(root, 'webview/ui/value-control.css'), 'utf8')}
+${readFileSync(join(root, 'webview/ui/lesson/value-control.css'), 'utf8')}
 .demo { display: grid; gap: 0 2rem; }
 .demo h2 { margin-top: 0.5rem; }
 .demo svg { display: block; width: 100%; font-size: 11px; }
@@ -88,7 +88,7 @@ ${templates.join('\n')}
 <script>${SCRIPT}</script>`;
 }
 
-/** The markup is that of webview/ui/value-control.ts. */
+/** The markup is that of webview/ui/lesson/value-control.ts. */
 function controlHtml(control, track) {
   const { label, texts, own } = control;
   const cells = track.map((result, k) => `<i data-result="${result}"${k === own ? ' class="own-value"' : ''}></i>`);

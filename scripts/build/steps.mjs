@@ -120,7 +120,7 @@ function bundles({ production, tests }) {
       sourcemap: false,
       plugins: [...pageOptions.plugins, notices],
     },
-    { ...pageOptions, entryPoints: { mermaid: 'webview/ui/mermaid-bundle.ts' } },
+    { ...pageOptions, entryPoints: { mermaid: 'webview/ui/mermaid/mermaid-bundle.ts' } },
   ];
   if (tests) {
     // Both extension hosts run this bundle, so it may use only the APIs that they share.

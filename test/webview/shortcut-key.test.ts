@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { shortcutKey, shortcutLabel } from '../../webview/ui/shortcut-key';
+import { shortcutKey, shortcutLabel } from '../../webview/ui/keyboard/shortcut-key';
 
 test.each([
   ['Russian', 'ф', 'KeyA', false, 'a'],

@@ -2,7 +2,7 @@
 import type { FitOptions } from '../../src/diagram/fit';
 import type { ClockStore } from '../store/causality/clocks';
 import type { LaneSizer } from './viewport/lane-widths';
-import type { Ruler } from '../ui/measure';
+import type { Ruler } from '../ui/text/measure';
 import type { Camera } from './viewport/camera';
 import type { DiagramState } from './diagram-state';
 import type { Run, Store } from '../store/store';

@@ -5,7 +5,7 @@ import type { Html, Question } from '../../src/player/deck';
 import { spokenFeedback, spokenQuestion } from '../../src/rpc/prediction';
 import type { QuestionText } from '../../src/rpc/prediction';
 import { NO_CHOICE } from '../../src/trace/stops';
-import { spokenPractice } from '../ui/lesson-ending';
+import { spokenPractice } from '../ui/lesson/lesson-ending';
 import type { Player } from './player';
 
 /** The region is on every page, because a screen reader announces only the changes of a region that already exists. */

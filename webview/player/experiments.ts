@@ -3,9 +3,9 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Page, Question } from '../../src/player/deck';
 import type { QuestionText } from '../../src/rpc/prediction';
-import { taskButtons, taskTemplate } from '../ui/lesson-ending';
-import { choiceRunLinks } from '../ui/question';
-import type { ChoiceRuns } from '../ui/question';
+import { taskButtons, taskTemplate } from '../ui/lesson/lesson-ending';
+import { choiceRunLinks } from '../ui/lesson/question';
+import type { ChoiceRuns } from '../ui/lesson/question';
 import type { Player } from './player';
 
 type View = TemplateResult | typeof nothing;

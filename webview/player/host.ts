@@ -2,7 +2,7 @@
 import { mainEventOf } from '../../src/diagram/structure/moments';
 import type { CardsUpdate, NoteRequest } from '../../src/player/deck';
 import type { SummaryRequest } from '../../src/player/summary';
-import { shortcutKey } from '../ui/shortcut-key';
+import { shortcutKey } from '../ui/keyboard/shortcut-key';
 import type { Player } from './player';
 
 export interface HostApi {

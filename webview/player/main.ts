@@ -2,7 +2,7 @@
 import { render } from 'lit';
 import type { Deck } from '../../src/player/deck';
 import { NO_CHOICE } from '../../src/trace/stops';
-import { BACK_TO_QUESTION } from '../ui/question';
+import { BACK_TO_QUESTION } from '../ui/lesson/question';
 import { followFragment, updateFragment } from './address';
 import { exitOf } from './chapter-pages';
 import { loadDeck } from './embedded';
@@ -20,8 +20,8 @@ import { showReaderSummary } from './reader-summary';
 import { layOutSide } from './side';
 import { drawRun, revealTimeline } from './stage';
 import { createStepBar } from './step-bar';
-import '../ui/column.css';
-import '../ui/highlight-outline.css';
+import '../ui/lesson/column.css';
+import '../ui/styles/highlight-outline.css';
 import './player.css';
 import './ending.css';
 

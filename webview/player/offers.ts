@@ -9,7 +9,7 @@ import type { Highlight } from '../../src/trace/highlight';
 import { captionSourceOf, messageCaption } from '../../src/trace/labels/caption';
 import { KIND } from '../../src/trace/trace';
 import type { EventDetails, Trace } from '../../src/trace/trace';
-import { withMarkedPhrase } from '../ui/marked-phrase';
+import { withMarkedPhrase } from '../ui/text/marked-phrase';
 import type { Change, Player } from './player';
 import { sentenceBar } from './stage';
 

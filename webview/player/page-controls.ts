@@ -2,8 +2,8 @@
 import { movedText } from '../../src/base/control';
 import type { Control, ControlTrack } from '../../src/base/control';
 import type { WhatIfRequest, WhatIfResponse } from '../../src/player/deck';
-import { REST_MS } from '../ui/value-control';
-import type { ControlView } from '../ui/value-control';
+import { REST_MS } from '../ui/lesson/value-control';
+import type { ControlView } from '../ui/lesson/value-control';
 import { simulate, simulateTrack } from './embedded';
 
 export interface ControlResult {

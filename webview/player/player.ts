@@ -21,7 +21,7 @@ import {
 } from '../../src/trace/stops';
 import type { Place, Script, StopDescription, StopSteps } from '../../src/trace/stops';
 import { KIND } from '../../src/trace/trace';
-import { createBurstDetector } from '../ui/burst';
+import { createBurstDetector } from '../ui/lesson/burst';
 import { finishMotion, requestMotion } from '../ui/motion';
 import { simulate } from './embedded';
 import { measureScreen, storySizeOf } from './screen';

@@ -20,7 +20,7 @@ import type { Player } from './player';
 import { storySizeOf } from './screen';
 import type { Screen } from './screen';
 import { MAX_FIXED_LANES } from '../../src/base/control';
-import { withMarkedPhrase } from '../ui/marked-phrase';
+import { withMarkedPhrase } from '../ui/text/marked-phrase';
 
 const MARKER_PX = 30;
 /** The part of the future that stays in view, and the space around a highlighted bar. */

@@ -11,10 +11,10 @@ import { resultCaption } from '../../src/trace/labels/result-caption';
 import { END_KEY } from '../../src/trace/stops';
 import type { ScriptQuestion, StopDescription, StopText } from '../../src/trace/stops';
 import { KIND } from '../../src/trace/trace';
-import { withInlineMarkup } from '../ui/inline-markup';
-import { resultTemplate, ruleTemplate } from '../ui/lesson-ending';
-import { choiceRunTemplate, questionTemplate } from '../ui/question';
-import { htmlWithWholeNames, withWholeNames } from '../ui/whole-names';
+import { withInlineMarkup } from '../ui/text/inline-markup';
+import { resultTemplate, ruleTemplate } from '../ui/lesson/lesson-ending';
+import { choiceRunTemplate, questionTemplate } from '../ui/lesson/question';
+import { htmlWithWholeNames, withWholeNames } from '../ui/text/whole-names';
 import { choiceRunsOf, questionTextOf } from './experiments';
 import type { Player } from './player';
 

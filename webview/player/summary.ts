@@ -4,7 +4,7 @@ import type { TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { addTo } from '../../src/base/structures/collections';
 import type { ChapterSummary, LessonRule, ScenarioNotes } from '../../src/player/summary';
-import { withInlineMarkup } from '../ui/inline-markup';
+import { withInlineMarkup } from '../ui/text/inline-markup';
 
 type View = TemplateResult | typeof nothing;
 

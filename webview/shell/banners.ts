@@ -10,7 +10,7 @@ import { KIND } from '../../src/trace/trace';
 import type { Causal } from '../store/causality/causal';
 import type { Run, Store } from '../store/store';
 import type { Transport } from '../store/host/transport';
-import { focusDiagram } from '../ui/focus-diagram';
+import { focusDiagram } from '../ui/keyboard/focus-diagram';
 import { icon } from '../ui/icon';
 import { entryText, executionChoices } from './execution-choices';
 

@@ -14,7 +14,7 @@ import type { Transport } from '../store/host/transport';
 import { icon } from '../ui/icon';
 import { setHidden } from '../ui/part';
 import type { Part } from '../ui/part';
-import { shortcutLabel } from '../ui/shortcut-key';
+import { shortcutLabel } from '../ui/keyboard/shortcut-key';
 
 export interface ChangeLine extends Part {
   readonly element: HTMLElement;

@@ -16,7 +16,7 @@ import { toggleTimeDirection } from './time-direction';
 import { toggleSequence, toggleStory } from './view-choice';
 import type { Store } from '../store/store';
 import type { FrameQueue } from '../ui/frame-queue';
-import { shortcutKey } from '../ui/shortcut-key';
+import { shortcutKey } from '../ui/keyboard/shortcut-key';
 
 export interface KeyTargets {
   readonly store: Store;

@@ -3,7 +3,7 @@ import { isTimed } from '../store/run/event-labels';
 import { isComparison } from '../store/run/one-run';
 import type { Store } from '../store/store';
 import { showsTree } from '../store/view/time-axis';
-import { shortcutLabel } from '../ui/shortcut-key';
+import { shortcutLabel } from '../ui/keyboard/shortcut-key';
 import { unavailableReason } from './side/availability';
 import { hasColumn } from '../store/steps/lesson';
 

@@ -11,7 +11,7 @@ import { LEGEND_VIEWS } from '../diagram/overlays/legend-views';
 import type { LegendView } from '../diagram/overlays/legend-views';
 import type { Store } from '../store/store';
 import { icon } from '../ui/icon';
-import { shortcutKey } from '../ui/shortcut-key';
+import { shortcutKey } from '../ui/keyboard/shortcut-key';
 import { LEGEND_KEYS, MAIN_KEYS } from './legend-keys';
 import type { LegendKeys } from './legend-keys';
 

@@ -12,7 +12,7 @@ import type { Find } from '../store/find/find';
 import { createKnownRows } from '../store/visibility/known-rows';
 import type { Run, Store } from '../store/store';
 import type { Transport } from '../store/host/transport';
-import { focusDiagram } from '../ui/focus-diagram';
+import { focusDiagram } from '../ui/keyboard/focus-diagram';
 import { icon } from '../ui/icon';
 import type { Part } from '../ui/part';
 import { createPanels } from '../features/panels/panels';

@@ -21,8 +21,8 @@ import {
 import { stepPosition } from '../store/steps/step-position';
 import { currentStop, shownNotes } from '../store/steps/stops';
 import type { Run, Store } from '../store/store';
-import { blocksText, withFullStop } from '../ui/blocks-text';
-import { spokenEnding } from '../ui/lesson-ending';
+import { blocksText, withFullStop } from '../ui/text/blocks-text';
+import { spokenEnding } from '../ui/lesson/lesson-ending';
 
 const MAX_NOTE_CHARS = 500;
 

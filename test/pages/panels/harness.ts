@@ -63,7 +63,7 @@ export async function openPanels(): Promise<Panels> {
       return route.fulfill({ contentType: 'text/html', body: PAGE, headers: { 'content-security-policy': CSP } });
     if (path === '/panels.js') return route.fulfill({ contentType: 'text/javascript', body: script });
     if (path === '/mermaid.js') {
-      mermaidScript ??= bundle('webview/ui/mermaid-bundle.ts');
+      mermaidScript ??= bundle('webview/ui/mermaid/mermaid-bundle.ts');
       return route.fulfill({ contentType: 'text/javascript', body: await mermaidScript });
     }
     if (path === '/favicon.ico') return route.fulfill({ status: 204 });

@@ -1,7 +1,7 @@
 // @module-tag slow
 /** The structure of Mermaid's SVG. If this fails after an upgrade, adapt webview/features/sequence/mermaid-svg.ts. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { MermaidBundle } from '../../../webview/ui/mermaid-bundle';
+import type { MermaidBundle } from '../../../webview/ui/mermaid/mermaid-bundle';
 import { openPanels } from './harness';
 import type { Panels } from './harness';
 

@@ -10,7 +10,7 @@ import '../../../webview/features/state/state-panel';
 import '../../../webview/features/checks/verdict-list';
 import type { EventsSource } from '../../../webview/features/events/events-list';
 import { syntheticDetail, syntheticEvent } from './samples';
-import { safeSvg } from '../../../webview/ui/safe-svg';
+import { safeSvg } from '../../../webview/ui/mermaid/safe-svg';
 
 declare global {
   interface Window {

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { PreviewRequest } from '../../../src/rpc/controls';
 import { createPreviews } from '../../../webview/features/controls/previews';
 import type { Transport } from '../../../webview/store/host/transport';
-import { REST_MS } from '../../../webview/ui/value-control';
+import { REST_MS } from '../../../webview/ui/lesson/value-control';
 
 const POSITIONS = 9;
 const BATCH = 3;

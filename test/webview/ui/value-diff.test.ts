@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Plain } from '../../../src/trace/trace';
-import { childrenOf, countRemoved, valuesEqual } from '../../../webview/ui/value-diff';
+import { childrenOf, countRemoved, valuesEqual } from '../../../webview/ui/value-tree/value-diff';
 
 /** Formats a list diff: `7` for an unchanged entry, `+7` for an added one, `5→7` for a changed one. */
 function formatDiff(now: Plain, before: Plain): string {

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Plain, PlainObject } from '../../../src/trace/trace';
-import { childrenOf, valuesEqual } from '../../../webview/ui/value-diff';
-import { tokensText, previewTokens } from '../../../webview/ui/value-preview';
-import { DEFAULT_CHILD_LIMIT, valueRows } from '../../../webview/ui/value-rows';
-import type { RowsOptions, ValueRow } from '../../../webview/ui/value-rows';
+import { childrenOf, valuesEqual } from '../../../webview/ui/value-tree/value-diff';
+import { tokensText, previewTokens } from '../../../webview/ui/value-tree/value-preview';
+import { DEFAULT_CHILD_LIMIT, valueRows } from '../../../webview/ui/value-tree/value-rows';
+import type { RowsOptions, ValueRow } from '../../../webview/ui/value-tree/value-rows';
 
 const closed: RowsOptions = { isOpen: () => false, shown: () => DEFAULT_CHILD_LIMIT, maxChars: 64 };
 const suggested: RowsOptions = { isOpen: (_, open) => open, shown: () => DEFAULT_CHILD_LIMIT, maxChars: 64 };

@@ -6,7 +6,7 @@
 import { firstWhere } from '../../../src/base/structures/binary-search';
 import type { LaneActions } from '../../store/view/lane-actions';
 import { emit } from '../../ui/emit';
-import { shortcutKey } from '../../ui/shortcut-key';
+import { shortcutKey } from '../../ui/keyboard/shortcut-key';
 import { pointIn } from '../../ui/css-zoom';
 
 export interface HeadInputOptions {

@@ -9,7 +9,7 @@ import { currentHighlight, showsResult } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { createHeightHold } from '../../ui/hold-height';
 import type { Part } from '../../ui/part';
-import { withMarkedPhrase } from '../../ui/marked-phrase';
+import { withMarkedPhrase } from '../../ui/text/marked-phrase';
 
 const LOOK_NAMES = { failure: 'Failure', remedy: 'Remedy', outcome: 'Outcome' } as const;
 

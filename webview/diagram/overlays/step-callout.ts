@@ -6,7 +6,7 @@ import type { PinnedNote } from '../../../src/rpc/messages';
 import { shownNotes } from '../../store/steps/stops';
 import { knownEvents } from '../../store/steps/step-caption';
 import type { Run, Store } from '../../store/store';
-import { blocksText } from '../../ui/blocks-text';
+import { blocksText } from '../../ui/text/blocks-text';
 
 interface StepCallout extends Callout {
   /** The note, unless its plain text omits something. */

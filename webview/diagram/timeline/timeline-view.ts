@@ -17,7 +17,7 @@ import type { SpanSelection } from '../../../src/trace/span-report/selection';
 import type { Find } from '../../store/find/find';
 import type { LaneActions } from '../../store/view/lane-actions';
 import type { Run, Store } from '../../store/store';
-import { createRuler } from '../../ui/measure';
+import { createRuler } from '../../ui/text/measure';
 import { createCamera } from '../viewport/camera';
 import type { Diagram } from '../diagram';
 import { createViewElement, div } from '../elements';

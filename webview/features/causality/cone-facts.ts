@@ -11,7 +11,7 @@ import { LitElement, css, html } from 'lit';
 import type { TemplateResult } from 'lit';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { grouped } from '../../../src/base/wording/count';
 
 export interface ConeSizes {

@@ -7,7 +7,7 @@ import { selectOffer } from './select-offer';
 import type { RemedyOffer } from './select-offer';
 import type { Run } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
-import { focusDiagram } from '../../ui/focus-diagram';
+import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 import type { Why } from './why';
 
 /** Returns a function that finds the offer. It requests the remedies once per run, and then calls `onChange`. */

@@ -3,7 +3,7 @@ import { html } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Transport } from '../../store/host/transport';
 import type { Run, Store } from '../../store/store';
-import { focusDiagram } from '../../ui/focus-diagram';
+import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 
 export function showsAllBranches(run: Run | undefined): boolean {
   return run?.info.executions?.isWhole === true;

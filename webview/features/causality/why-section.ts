@@ -10,7 +10,7 @@ import { hasColumn, isLesson } from '../../store/steps/lesson';
 import { eventsOfStep, stepPosition } from '../../store/steps/step-position';
 import type { Store } from '../../store/store';
 import { emit } from '../../ui/emit';
-import { focusDiagram } from '../../ui/focus-diagram';
+import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 import { stepLabel } from '../../ui/step-label';
 import { NO_CAUSE, newViolationOf } from './why';
 import type { Why } from './why';

@@ -21,10 +21,10 @@ import type { ConsistencyResult, OperationRow, OperationsPage } from '../../../s
 import type { LinearizationMarks } from '../../store/run/placings';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
-import { moveInGrid } from '../../ui/grid-keys';
+import { moveInGrid } from '../../ui/keyboard/grid-keys';
 import { operationsStyles } from './operations-styles';
-import { panelStyles } from '../../ui/panel-styles';
-import { selectStyles } from '../../ui/select-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
+import { selectStyles } from '../../ui/styles/select-styles';
 import { missedLabel } from '../../../src/diagram/draw/operations';
 import { shortText, truncatedLine } from '../../../src/base/wording/text';
 import { grouped } from '../../../src/base/wording/count';

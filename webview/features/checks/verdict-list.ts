@@ -8,8 +8,8 @@ import type { TemplateResult } from 'lit';
 import type { Verdict } from '../../../src/rpc/messages';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
-import { withInlineCode } from '../../ui/inline-code';
-import { panelStyles } from '../../ui/panel-styles';
+import { withInlineCode } from '../../ui/text/inline-code';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { stepLabel } from '../../ui/step-label';
 
 type Status = 'met' | 'unmet' | 'undecided';

@@ -4,7 +4,7 @@ import type { TemplateResult } from 'lit';
 import { countVerdicts } from './verdict-list';
 import type { Run } from '../../store/store';
 import { icon } from '../../ui/icon';
-import { withInlineCode } from '../../ui/inline-code';
+import { withInlineCode } from '../../ui/text/inline-code';
 
 const ICONS = { met: 'pass', unmet: 'error', undecided: 'question' } as const;
 

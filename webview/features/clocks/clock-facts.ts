@@ -16,7 +16,7 @@ import { emit } from '../../ui/emit';
 import { eventSentence } from '../../../src/diagram/labels/event-labels';
 import type { EventRef } from '../../../src/diagram/labels/event-labels';
 import { glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { truncatedLine } from '../../../src/base/wording/text';
 import { stepLabel } from '../../ui/step-label';
 

@@ -11,7 +11,7 @@ import type { EventComparison } from '../../../src/rpc/messages';
 import { eventNumber } from '../../../src/base/wording/count';
 import { formatTime } from '../../../src/base/wording/time';
 import { plainText, truncatedLine } from '../../../src/base/wording/text';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 
 const MAX_NAME_CHARS = 40;
 const MAX_VALUE_CHARS = 300;

@@ -14,10 +14,10 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { NodeState } from '../../../src/rpc/messages';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { truncatedLine } from '../../../src/base/wording/text';
-import { valuesEqual } from '../../ui/value-diff';
-import '../../ui/value-tree';
+import { valuesEqual } from '../../ui/value-tree/value-diff';
+import '../../ui/value-tree/value-tree';
 
 const MAX_NAME_CHARS = 40;
 const NO_STATE = Object.freeze({});

@@ -7,8 +7,8 @@ import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
 import { setHidden } from '../../ui/part';
 import type { Part } from '../../ui/part';
-import { controlTemplate, legendTemplate } from '../../ui/value-control';
-import type { ControlView } from '../../ui/value-control';
+import { controlTemplate, legendTemplate } from '../../ui/lesson/value-control';
+import type { ControlView } from '../../ui/lesson/value-control';
 import { createPreviews, trackKey } from './previews';
 
 export interface Controls extends Part {

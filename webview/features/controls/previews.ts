@@ -5,7 +5,7 @@
 import type { ControlTarget } from '../../../src/rpc/controls';
 import type { HostMessage } from '../../../src/rpc/messages';
 import type { Transport } from '../../store/host/transport';
-import { REST_MS } from '../../ui/value-control';
+import { REST_MS } from '../../ui/lesson/value-control';
 
 export interface Previews {
   /** Loads the runs of all `count` positions of a control, nearest first. */

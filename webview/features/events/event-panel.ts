@@ -24,12 +24,12 @@ import { eventSentence, isNetwork, kindTitle } from '../../../src/diagram/labels
 import type { EventRef } from '../../../src/diagram/labels/event-labels';
 import { glyph } from '../../ui/glyphs';
 import type { Glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { truncatedLine } from '../../../src/base/wording/text';
 import { eventNumber, grouped } from '../../../src/base/wording/count';
 import { stepLabel } from '../../ui/step-label';
 import { formatMoment, formatTime } from '../../../src/base/wording/time';
-import '../../ui/value-tree';
+import '../../ui/value-tree/value-tree';
 
 /** Longer texts are truncated for display. */
 const MAX_SENTENCE_CHARS = 400;

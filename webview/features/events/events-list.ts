@@ -27,7 +27,7 @@ import { eventSentence } from '../../../src/diagram/labels/event-labels';
 import type { EventRef } from '../../../src/diagram/labels/event-labels';
 import { glyph } from '../../ui/glyphs';
 import type { Glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { eventsListStyles } from './events-list-styles';
 import { truncatedLine } from '../../../src/base/wording/text';
 import { rowWindow, scrollTopFor } from './row-window';

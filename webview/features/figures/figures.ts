@@ -21,7 +21,7 @@ import { currentStop } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { isPageVisible } from '../../store/host/page-visibility';
 import type { Transport } from '../../store/host/transport';
-import { createRuler } from '../../ui/measure';
+import { createRuler } from '../../ui/text/measure';
 import { figureTemplate } from './figure-template';
 import { createSpreads } from './spreads';
 

@@ -12,8 +12,8 @@ import { HELP_TEXT, findHelp } from './find-help';
 import { createFindInput } from './find-input';
 import { icon } from '../../ui/icon';
 import type { Part } from '../../ui/part';
-import { shortcutKey } from '../../ui/shortcut-key';
-import { focusDiagram } from '../../ui/focus-diagram';
+import { shortcutKey } from '../../ui/keyboard/shortcut-key';
+import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 
 export interface FindBar extends Part {
   readonly element: HTMLElement;

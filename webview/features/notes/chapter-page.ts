@@ -18,7 +18,7 @@ import type { Term } from '../../../src/trace/labels/terms';
 import { excerptTemplate } from '../../ui/column-layout/excerpt';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { stepLabel } from '../../ui/step-label';
 import { renderBlocks, renderInline, renderLink } from './note-blocks';
 import type { BlockOptions } from './note-blocks';

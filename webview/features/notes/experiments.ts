@@ -6,10 +6,10 @@ import type { Transport } from '../../store/host/transport';
 import { isAtRule } from '../../store/steps/lesson';
 import { showsResult } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
-import { focusDiagram } from '../../ui/focus-diagram';
-import { taskButtons, taskTemplate } from '../../ui/lesson-ending';
-import { BACK_TO_QUESTION, choiceRunLinks, runLink } from '../../ui/question';
-import type { ChoiceRuns } from '../../ui/question';
+import { focusDiagram } from '../../ui/keyboard/focus-diagram';
+import { taskButtons, taskTemplate } from '../../ui/lesson/lesson-ending';
+import { BACK_TO_QUESTION, choiceRunLinks, runLink } from '../../ui/lesson/question';
+import type { ChoiceRuns } from '../../ui/lesson/question';
 import type { FirstVisit } from './first-visit';
 
 type Template = TemplateResult | typeof nothing;

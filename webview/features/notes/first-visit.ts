@@ -8,7 +8,7 @@ import { END_KEY, NO_CHOICE, questionKey } from '../../../src/trace/stops';
 import { currentStop, goToQuestion } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
-import { focusDiagram } from '../../ui/focus-diagram';
+import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 import { isLoadingQuestion } from '../../store/steps/visit';
 
 export interface FirstVisit {

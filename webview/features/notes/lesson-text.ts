@@ -4,11 +4,11 @@ import type { TemplateResult } from 'lit';
 import { truncatedLine } from '../../../src/base/wording/text';
 import type { EditorStop } from '../../store/steps/stops';
 import type { Run } from '../../store/store';
-import { withInlineMarkup } from '../../ui/inline-markup';
-import { ruleTemplate } from '../../ui/lesson-ending';
-import { choiceRunTemplate, questionTemplate } from '../../ui/question';
-import type { ChoiceRuns } from '../../ui/question';
-import { withWholeNames } from '../../ui/whole-names';
+import { withInlineMarkup } from '../../ui/text/inline-markup';
+import { ruleTemplate } from '../../ui/lesson/lesson-ending';
+import { choiceRunTemplate, questionTemplate } from '../../ui/lesson/question';
+import type { ChoiceRuns } from '../../ui/lesson/question';
+import { withWholeNames } from '../../ui/text/whole-names';
 import { textTemplate } from './step-text';
 
 type Template = TemplateResult | typeof nothing;

@@ -16,7 +16,7 @@ import { truncatedLine } from '../../../src/base/wording/text';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import type { NamedNote } from '../../../src/rpc/named-note';
 import { emit } from '../../ui/emit';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { noteStyles } from './note-styles';
 import { noteText } from './pinned-notes';
 

@@ -4,10 +4,10 @@
  */
 import { LitElement, css, html, nothing } from 'lit';
 import type { PropertyValues, TemplateResult } from 'lit';
-import { renderMermaid } from '../../ui/mermaid-picture';
-import { panelStyles } from '../../ui/panel-styles';
+import { renderMermaid } from '../../ui/mermaid/mermaid-picture';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { truncatedLine } from '../../../src/base/wording/text';
-import { sequenceStyles } from '../../ui/sequence-styles';
+import { sequenceStyles } from '../../ui/mermaid/sequence-styles';
 
 /** Matches a sequence diagram. Front matter and comments may precede the diagram type. */
 const SEQUENCE = /^\s*(?:---\n(?:[^]*?\n)?---\s*\n)?(?:\s|%%[^\n]*\n)*sequenceDiagram\b/;

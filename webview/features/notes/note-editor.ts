@@ -22,10 +22,10 @@ import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import { renderBlocks } from './note-blocks';
 import { noteStyles } from './note-styles';
-import { panelStyles } from '../../ui/panel-styles';
-import { shortcutKey, shortcutLabel } from '../../ui/shortcut-key';
+import { panelStyles } from '../../ui/styles/panel-styles';
+import { shortcutKey, shortcutLabel } from '../../ui/keyboard/shortcut-key';
 import { truncatedLine } from '../../../src/base/wording/text';
-import { fieldStyles } from '../../ui/form-styles';
+import { fieldStyles } from '../../ui/styles/form-styles';
 
 const TARGET_OPTIONS: readonly (readonly [NoteDraft['on'], string])[] = [
   ['event', 'A step'],

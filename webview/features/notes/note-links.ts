@@ -1,6 +1,6 @@
 /** Collects the scenarios that a page of notes links to, in order of appearance. */
 import type { Block, Inline, NotePage } from '../../../src/rpc/messages';
-import { inlineText } from '../../ui/blocks-text';
+import { inlineText } from '../../ui/text/blocks-text';
 
 export interface ScenarioLink {
   /** The link target as written, relative to the page. */

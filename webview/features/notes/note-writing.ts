@@ -12,7 +12,7 @@ import type { NoteDefaults, NoteOffer, NoteQuery, NoteToWrite } from '../../../s
 import './note-editor';
 import { describeNoteTarget } from './pinned-notes';
 import { emit } from '../../ui/emit';
-import { focusDiagram } from '../../ui/focus-diagram';
+import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 import type { EditedNote, NoteDraft } from '../../store/notes/note-draft';
 import { findBySignature, signatureOf } from '../../store/steps/step';
 import type { StepSignature } from '../../store/steps/step';

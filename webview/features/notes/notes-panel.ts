@@ -17,7 +17,7 @@ import type { PinnedNote, SectionAbout } from '../../../src/rpc/messages';
 import { nameNote } from '../../../src/rpc/named-note';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import './note-card';
 import { notesAt } from '../../store/steps/step-notes';
 import { describeNoteTarget } from './pinned-notes';

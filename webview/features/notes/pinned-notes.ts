@@ -4,7 +4,7 @@ import type { TemplateResult } from 'lit';
 import { truncatedLine } from '../../../src/base/wording/text';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { emit } from '../../ui/emit';
-import { withWholeNames } from '../../ui/whole-names';
+import { withWholeNames } from '../../ui/text/whole-names';
 import { stepLabel } from '../../ui/step-label';
 import { renderBlocks } from './note-blocks';
 

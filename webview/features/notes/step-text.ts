@@ -15,12 +15,12 @@ import { stepPosition } from '../../store/steps/step-position';
 import { shownNotes } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
-import { resultTemplate } from '../../ui/lesson-ending';
+import { resultTemplate } from '../../ui/lesson/lesson-ending';
 import type { Why } from '../causality/why';
 import { isScenarioNote, notesAt } from '../../store/steps/step-notes';
 import { noteText } from './pinned-notes';
 import { unzoomedRect } from '../../ui/css-zoom';
-import { withWholeNames } from '../../ui/whole-names';
+import { withWholeNames } from '../../ui/text/whole-names';
 
 export interface StepText {
   readonly element: HTMLElement;

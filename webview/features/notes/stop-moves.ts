@@ -3,7 +3,7 @@ import { END_KEY, NO_CHOICE } from '../../../src/trace/stops';
 import type { Transport } from '../../store/host/transport';
 import { currentStop, moveOneStop } from '../../store/steps/stops';
 import type { Store } from '../../store/store';
-import { createBurstDetector } from '../../ui/burst';
+import { createBurstDetector } from '../../ui/lesson/burst';
 import { finishMotion, requestMotion } from '../../ui/motion';
 import type { FirstVisit } from './first-visit';
 import type { NextScenario } from './next-scenario';

@@ -12,7 +12,7 @@ import { countText } from '../../../src/base/wording/count';
 import type { QuotedPassage, QuotedPassages } from '../../../src/rpc/messages';
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { renderBlocks } from './note-blocks';
 import { noteStyles } from './note-styles';
 

@@ -16,7 +16,7 @@ import { isFirstStep, isLastStep } from '../../store/steps/step-position';
 import { currentHighlight, currentStop } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { icon } from '../../ui/icon';
-import { createRuler } from '../../ui/measure';
+import { createRuler } from '../../ui/text/measure';
 import { pictureSwitch } from '../../ui/picture-switch';
 import { createSvgCanvas } from '../figures/svg-canvas';
 

@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { ProtocolAction, ProtocolStatus, PuzzleStatus, VerdictStatus } from '../../../src/rpc/protocol-status';
 import { icon } from '../../ui/icon';
-import { withInlineCode } from '../../ui/inline-code';
+import { withInlineCode } from '../../ui/text/inline-code';
 
 type Send = (action: ProtocolAction) => void;
 type Template = TemplateResult | typeof nothing;

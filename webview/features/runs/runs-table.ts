@@ -9,8 +9,8 @@ import type { PropertyValues, TemplateResult } from 'lit';
 import type { TableRun, TableState } from '../../../src/rpc/table';
 import { countText, grouped } from '../../../src/base/wording/count';
 import { glyph } from '../../ui/glyphs';
-import { moveInGrid } from '../../ui/grid-keys';
-import { panelStyles } from '../../ui/panel-styles';
+import { moveInGrid } from '../../ui/keyboard/grid-keys';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { runsStyles } from './runs-styles';
 import { truncatedLine } from '../../../src/base/wording/text';
 

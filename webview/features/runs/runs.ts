@@ -4,7 +4,7 @@ import type { TableState, TableRequest } from '../../../src/rpc/table';
 import './runs-table';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
-import { focusDiagram } from '../../ui/focus-diagram';
+import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 import { setHidden } from '../../ui/part';
 import type { Part } from '../../ui/part';
 

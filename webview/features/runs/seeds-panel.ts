@@ -15,7 +15,7 @@ import type { HeldRow, SeedsResult, SeedsState, StatRow } from '../../../src/rpc
 import { grouped, groupedCountText } from '../../../src/base/wording/count';
 import { formatTime } from '../../../src/base/wording/time';
 import { glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { truncatedLine } from '../../../src/base/wording/text';
 import { seedsStyles } from './seeds-styles';
 

@@ -1,6 +1,6 @@
 /** Styles of the seeds panel. Bars and histograms use one theme colour, next to the numbers that they show. */
 import { css } from 'lit';
-import { fieldStyles } from '../../ui/form-styles';
+import { fieldStyles } from '../../ui/styles/form-styles';
 
 export const seedsStyles = [
   fieldStyles,

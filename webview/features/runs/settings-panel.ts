@@ -15,10 +15,10 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Setting, SettingsPage, SettingsSection } from '../../../src/rpc/settings';
 import { glyph } from '../../ui/glyphs';
-import { withInlineCode } from '../../ui/inline-code';
-import { panelStyles } from '../../ui/panel-styles';
+import { withInlineCode } from '../../ui/text/inline-code';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { truncatedLine } from '../../../src/base/wording/text';
-import { settingsStyles } from '../../ui/form-styles';
+import { settingsStyles } from '../../ui/styles/form-styles';
 
 export class SettingsPanel extends LitElement {
   static override properties = {

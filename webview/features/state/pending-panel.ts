@@ -16,7 +16,7 @@ import type { DiskAt, MessageInFlight, PartitionAt, PendingAt, TimerPending } fr
 import { emit } from '../../ui/emit';
 import { glyph } from '../../ui/glyphs';
 import type { Glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { truncatedLine } from '../../../src/base/wording/text';
 import { grouped } from '../../../src/base/wording/count';
 import { stepLabel } from '../../ui/step-label';

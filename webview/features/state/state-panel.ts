@@ -26,11 +26,11 @@ import { splitJsonPointer } from '../../../src/trace/state/field-changes';
 import { emit } from '../../ui/emit';
 import type { BrokenFields } from '../checks/invariants-list';
 import { glyph } from '../../ui/glyphs';
-import { panelStyles } from '../../ui/panel-styles';
+import { panelStyles } from '../../ui/styles/panel-styles';
 import { stateStyles } from './state-styles';
 import { truncatedLine } from '../../../src/base/wording/text';
-import { valuesEqual } from '../../ui/value-diff';
-import '../../ui/value-tree';
+import { valuesEqual } from '../../ui/value-tree/value-diff';
+import '../../ui/value-tree/value-tree';
 
 const STATUS_LABELS = { up: 'up', paused: 'paused', crashed: 'crashed' } as const;
 /** With at least this many nodes, an overview appears above the cards and trees render lazily. */

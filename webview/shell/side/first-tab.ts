@@ -24,7 +24,7 @@ import { isFirstStep } from '../../store/steps/step-position';
 import type { Run } from '../../store/store';
 import type { Section } from '../../store/view/view-state';
 import type { PanelEvents } from '../../ui/emit';
-import { focusDiagram } from '../../ui/focus-diagram';
+import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 import { icon } from '../../ui/icon';
 import type { Services } from '../services';
 

@@ -10,7 +10,7 @@ import type { EditorStop } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
 import { icon } from '../../ui/icon';
-import { BACK_TO_QUESTION } from '../../ui/question';
+import { BACK_TO_QUESTION } from '../../ui/lesson/question';
 
 /** The buttons are the same elements at all stops, and are never `disabled`, so that they keep the focus. */
 export function footer(store: Store, run: Run, moves: StopMoves, next: NextScenario): TemplateResult | typeof nothing {

@@ -1,7 +1,7 @@
 /** Boxes and measured texts, in the coordinates of the SVG. */
 import { breakLines } from '../../../../src/diagram/content/sequence/line-breaks';
 import { SEQUENCE_LAYOUT } from '../../../../src/diagram/sequence-layout';
-import { createRuler } from '../../../ui/measure';
+import { createRuler } from '../../../ui/text/measure';
 
 export const LINE_PX = 14;
 /** A longer word is split. */

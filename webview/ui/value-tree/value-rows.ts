@@ -2,9 +2,9 @@
  * Flattens a record into the rows of a tree, with expansion, truncation of long lists and change marks. It is pure, so
  * that large values can be tested without a DOM.
  */
-import type { Plain, PlainObject } from '../../src/trace/trace';
-import { timeOf } from '../../src/trace/labels/field-labels';
-import { shortText, truncatedLine } from '../../src/base/wording/text';
+import type { Plain, PlainObject } from '../../../src/trace/trace';
+import { timeOf } from '../../../src/trace/labels/field-labels';
+import { shortText, truncatedLine } from '../../../src/base/wording/text';
 import { childCount, childrenOf, countRemoved, valuesEqual } from './value-diff';
 import type { ValueChild } from './value-diff';
 import { previewTokens, tokensText } from './value-preview';

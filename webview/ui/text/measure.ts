@@ -1,6 +1,6 @@
 /** Measures and caches text widths in the diagram's font. */
-import { fitText } from '../../src/diagram/layout/labels';
-import type { Ruler as DiagramRuler } from '../../src/diagram/frame/ruler';
+import { fitText } from '../../../src/diagram/layout/labels';
+import type { Ruler as DiagramRuler } from '../../../src/diagram/frame/ruler';
 
 export interface Ruler extends DiagramRuler {
   /** Sets the font and clears the cache. */

@@ -1,5 +1,5 @@
 /** Undo and redo of text fields and what-ifs. VS Code would send the keys and the commands to the document of the custom editor instead. */
-import type { FieldCommand } from '../../src/rpc/messages';
+import type { FieldCommand } from '../../../src/rpc/messages';
 import { shortcutKey } from './shortcut-key';
 
 const INPUTS_WITHOUT_TEXT: readonly string[] = ['checkbox', 'radio', 'range', 'button', 'submit'];

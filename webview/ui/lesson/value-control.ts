@@ -2,8 +2,8 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { RESULT_TEXTS, resultText, trackText } from '../../src/base/control';
-import type { Control, ControlTrack } from '../../src/base/control';
+import { RESULT_TEXTS, resultText, trackText } from '../../../src/base/control';
+import type { Control, ControlTrack } from '../../../src/base/control';
 
 export interface ControlView {
   readonly control: Control;

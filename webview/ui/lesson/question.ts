@@ -1,9 +1,9 @@
 /** A question with its choices and its feedback, in the editor and the player. An answer moves none of its parts. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { feedbackOn } from '../../src/rpc/prediction';
-import type { Feedback, QuestionText } from '../../src/rpc/prediction';
-import { NO_CHOICE } from '../../src/trace/stops';
+import { feedbackOn } from '../../../src/rpc/prediction';
+import type { Feedback, QuestionText } from '../../../src/rpc/prediction';
+import { NO_CHOICE } from '../../../src/trace/stops';
 
 /** The choices whose run the reader can watch now. */
 export interface ChoiceRuns {

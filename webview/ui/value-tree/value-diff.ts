@@ -2,7 +2,7 @@
  * Diffs a value between two steps. Lists are aligned by their common prefix and suffix, so that appending to a long log
  * marks only the new entry. If the part in between is short, its entries are aligned by similarity.
  */
-import type { Plain } from '../../src/trace/trace';
+import type { Plain } from '../../../src/trace/trace';
 
 /** Structural equality of plain data; the order of keys does not matter. */
 export function valuesEqual(a: Plain, b: Plain): boolean {

@@ -4,7 +4,7 @@
  */
 import { sequence } from '@mermaid-js/diagram-sequence';
 import mermaid from 'mermaid/slim';
-import { SEQUENCE_LAYOUT } from '../../src/diagram/sequence-layout';
+import { SEQUENCE_LAYOUT } from '../../../src/diagram/sequence-layout';
 
 /** The font, which Mermaid needs for measuring text. Colours come from the page's style sheet. */
 export interface SequenceTheme {

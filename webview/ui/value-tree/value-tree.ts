@@ -21,11 +21,11 @@
 import { LitElement, html, nothing } from 'lit';
 import type { PropertyValues, TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { PlainObject } from '../../src/trace/trace';
-import { glyph } from './glyphs';
-import { panelStyles } from './panel-styles';
+import type { PlainObject } from '../../../src/trace/trace';
+import { glyph } from '../glyphs';
+import { panelStyles } from '../styles/panel-styles';
 import { valueTreeStyles } from './value-tree-styles';
-import { grouped } from '../../src/base/wording/count';
+import { grouped } from '../../../src/base/wording/count';
 import { DEFAULT_CHILD_LIMIT, BRIEF_CHILD_LIMIT, rowName, valueRows } from './value-rows';
 import type { ChangeMark, ValueRow } from './value-rows';
 

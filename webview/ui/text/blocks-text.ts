@@ -1,5 +1,5 @@
 /** Converts Markdown blocks to one line of plain text. */
-import type { Block, Inline } from '../../src/rpc/messages';
+import type { Block, Inline } from '../../../src/rpc/messages';
 
 /** A full stop makes a screen reader pause, so that a list item or a note does not run into the next one. */
 export function withFullStop(text: string): string {

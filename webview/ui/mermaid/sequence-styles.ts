@@ -3,7 +3,7 @@
  * change needs no redraw.
  */
 import { css } from 'lit';
-import { SEQUENCE_LAYOUT } from '../../src/diagram/sequence-layout';
+import { SEQUENCE_LAYOUT } from '../../../src/diagram/sequence-layout';
 
 export const sequenceStyles = css`
   :host {

@@ -2,11 +2,11 @@
  * Formats a value as one line of syntax-highlighted tokens. If the line is too long, unchanged children are omitted
  * before changed ones.
  */
-import type { Plain } from '../../src/trace/trace';
+import type { Plain } from '../../../src/trace/trace';
 import { childCount, childrenOf, valuesEqual } from './value-diff';
 import type { ValueChild } from './value-diff';
-import { timeOf } from '../../src/trace/labels/field-labels';
-import { shortText, truncatedLine } from '../../src/base/wording/text';
+import { timeOf } from '../../../src/trace/labels/field-labels';
+import { shortText, truncatedLine } from '../../../src/base/wording/text';
 
 type TokenKind = 'name' | 'string' | 'number' | 'boolean' | 'null' | 'sign';
 

@@ -1,11 +1,11 @@
 /** The texts of an ending, in the editor and the player. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { withoutMarkup } from '../../src/base/markdown/inline-markup';
-import type { LessonEnding, TaskButton } from '../../src/rpc/lesson';
-import { resultHeading } from '../../src/trace/labels/result-caption';
-import { withInlineMarkup } from './inline-markup';
-import { withWholeNames } from './whole-names';
+import { withoutMarkup } from '../../../src/base/markdown/inline-markup';
+import type { LessonEnding, TaskButton } from '../../../src/rpc/lesson';
+import { resultHeading } from '../../../src/trace/labels/result-caption';
+import { withInlineMarkup } from '../text/inline-markup';
+import { withWholeNames } from '../text/whole-names';
 
 /** The ending of a run without a rule. `step` is the zero-based step of its result. */
 export function resultTemplate(step: number, caption: string): TemplateResult {

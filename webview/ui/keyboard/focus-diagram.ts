@@ -1,4 +1,4 @@
-import { isPageVisible } from '../store/host/page-visibility';
+import { isPageVisible } from '../../store/host/page-visibility';
 
 /** Moves the focus to the diagram, where every key steps. Call it before a focused control is removed. */
 export function focusDiagram(): void {
