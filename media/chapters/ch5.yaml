@@ -56,7 +56,25 @@ scenarios:
             phrase: crashes before a standby has the write
             events: [{ kind: lose, to: standby-1 }, { kind: lose, to: standby-2 }]
         expect: [{ violated: acknowledged-survives }]
-      - when: { Replication lag of standby-1: 5ms..40ms, Synchronous standbys: 1 }
+      - when: { Replication lag of standby-1: 5ms, Synchronous standbys: 1 }
+        verdict:
+          at: { kind: return, name: read }
+          text: The primary waits for standby-1, so the write survives the crash. alice waits 47 ms instead of 25 ms.
+          result: the write survives
+          highlight:
+            phrase: waits for standby-1
+            events: [{ kind: deliver, type: Progress, from: standby-1, nth: 2 }]
+        expect: [{ holds: acknowledged-survives }]
+      - when: { Replication lag of standby-1: 10ms, Synchronous standbys: 1 }
+        verdict:
+          at: { kind: return, name: read }
+          text: The primary waits for standby-1, so the write survives the crash. alice waits 52 ms instead of 25 ms.
+          result: the write survives
+          highlight:
+            phrase: waits for standby-1
+            events: [{ kind: deliver, type: Progress, from: standby-1, nth: 2 }]
+        expect: [{ holds: acknowledged-survives }]
+      - when: { Replication lag of standby-1: 15ms..40ms, Synchronous standbys: 1 }
         verdict:
           at: { kind: return, name: read }
           text: The primary waits for standby-1, so the write survives the crash.
@@ -70,7 +88,7 @@ scenarios:
         verdict:
           at: { kind: return, name: read }
           text: standby-2 confirms first, so alice waits 82 ms. This time the promoted standby-1 has the write too, so the write survives.
-          result: the write survives
+          result: the write survives by luck
           highlight:
             phrase: the promoted standby-1 has the write too
             events: [{ kind: deliver, type: Wal, to: standby-1 }]
@@ -84,7 +102,18 @@ scenarios:
             phrase: Only standby-2 has the write
             events: [{ kind: deliver, type: Wal, to: standby-2 }, { kind: lose, to: standby-1 }]
         expect: [{ violated: acknowledged-survives }]
-      - when: { Synchronous standbys: 2 }
+      - when: { Replication lag of standby-1: 5ms..10ms, Synchronous standbys: 2 }
+        verdict:
+          at: { kind: return, name: read }
+          text: The primary waits for both standbys, so the write survives the crash. alice waits 82 ms instead of 25 ms.
+          result: the write survives
+          highlight:
+            phrase: waits for both standbys
+            events:
+              - { kind: deliver, type: Progress, from: standby-1, nth: 2 }
+              - { kind: deliver, type: Progress, from: standby-2, nth: 2 }
+        expect: [{ holds: acknowledged-survives }]
+      - when: { Replication lag of standby-1: 15ms..100ms, Synchronous standbys: 2 }
         verdict:
           at: { kind: return, name: read }
           text: The primary waits for both standbys, so the write survives the crash.
@@ -451,7 +480,7 @@ scenarios:
           until: 20s
         verdict:
           at: { kind: return, node: alice }
-          text: The monitor promotes db-2 without the operator, so alice’s first retry succeeds. Her write takes 10 s instead of 70 s.
+          text: The monitor promotes db-2 within 3 s, but alice retries only after her timeout. Her write takes 10 s instead of 70 s.
           result: 10 s for one write
           highlight:
             phrase: The monitor promotes db-2
@@ -785,28 +814,28 @@ scenarios:
       - when: { Latency between the data centres: 5ms..20ms, Keep concurrent writes as siblings: off }
         verdict:
           at: { kind: return, name: get }
-          text: The milk reaches west before bob adds the eggs, so the writes don’t conflict this time.
+          text: The milk reaches west before the eggs, so the writes don’t conflict this time.
           result: the cart has both items
           highlight:
-            phrase: The milk reaches west before bob adds the eggs
+            phrase: The milk reaches west before the eggs
             events: [{ kind: deliver, type: Update, to: west }, { kind: deliver, type: Add, to: west }]
         expect: [{ event: { kind: return, name: get, result: [milk, eggs] } }]
       - when: { Latency between the data centres: 25ms..100ms, Keep concurrent writes as siblings: off }
         verdict:
           at: { kind: return, name: get }
-          text: bob adds the eggs before the milk reaches west. The leaders keep only the later cart, so alice’s milk is lost.
+          text: The eggs reach west before the milk. The leaders keep only the later cart, so alice’s milk is lost.
           result: the milk is lost
           highlight:
-            phrase: bob adds the eggs before the milk reaches west
+            phrase: The eggs reach west before the milk
             events: [{ kind: deliver, type: Update, to: west }, { kind: deliver, type: Add, to: west }]
         expect: [{ event: { kind: return, name: get, result: [eggs] } }]
       - when: { Latency between the data centres: 5ms..20ms, Keep concurrent writes as siblings: on }
         verdict:
           at: { kind: return, name: get }
-          text: The milk reaches west before bob adds the eggs, so the writes don’t conflict, and there are no siblings.
+          text: The milk reaches west before the eggs, so the writes don’t conflict, and there are no siblings.
           result: one cart has both items
           highlight:
-            phrase: The milk reaches west before bob adds the eggs
+            phrase: The milk reaches west before the eggs
             events: [{ kind: deliver, type: Update, to: west }, { kind: deliver, type: Add, to: west }]
         expect: [{ event: { kind: return, name: get, result: [milk, eggs] } }]
       - when: { Latency between the data centres: 25ms..100ms, Keep concurrent writes as siblings: on }

@@ -142,10 +142,10 @@ scenarios:
             - crash: { node: laptop, after: { kind: disk, name: write list, nth: 2 }, restart: 100ms }
         verdict:
           at: { kind: return, name: read }
-          text: The power failure loses the unsynced journal, so recovery can’t undo the partial update. anna’s request times out.
+          text: The power failure loses the journal’s unsynced lines, so recovery can’t undo the partial update. anna’s request times out.
           result: new item, old sum
           highlight:
-            phrase: the unsynced journal
+            phrase: the journal’s unsynced lines
             events: [{ kind: crash }]
             figure: [{ panel: 1, row: journal }, { panel: 3, text: sum 700, result: true }]
         expect: [{ violated: sum-is-right }]

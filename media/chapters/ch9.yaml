@@ -706,7 +706,7 @@ scenarios:
                 - { at: 290ms, client: alice, op: get, args: { key: x } }
             verdict:
               at: { kind: deliver, type: AppendEntriesReply, to: s1 }
-              text: s1 needs a majority for the read too. s2 responds with term 2, so s1 steps down and doesn’t serve the read.
+              text: s1 needs a majority for the read too. s2 responds with term 2, so s1 steps down and sends alice no response.
               result: s1 returns no stale value
               highlight:
                 phrase: s2 responds with term 2
