@@ -66,7 +66,7 @@ async function readLesson(): Promise<number | undefined> {
   const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
   const pageId = (): string => location.hash.split('/')[0]!;
   const nextButton = (): HTMLElement | undefined =>
-    document.querySelector<HTMLElement>('.prediction button:enabled') ??
+    document.querySelector<HTMLElement>('.choice:enabled') ??
     [...document.querySelectorAll('button')].find((button) => /^Next\W*$/.test(button.textContent.trim()));
   const lesson = pageId();
   let [frames, totalMs] = [0, 0];

@@ -292,7 +292,7 @@ describe.each(Object.entries(DEVICES))('on a %s', (_, device: BrowserContextOpti
       await activate(firstPage);
 
       const slider = page.getByRole('slider', { name: 'Step' });
-      const choices = page.getByRole('group', { name: 'Prediction' }).getByRole('button', { disabled: false });
+      const choices = page.getByRole('group', { name: 'Prediction' }).locator('.choice:enabled');
       const position = async (): Promise<number> => Number(await slider.inputValue());
       let answers = 0;
       while (!(await page.locator('.lesson-ending').isVisible())) {

@@ -82,7 +82,7 @@ export async function readToEnd({ selectors, choice, isBackwards = false, onScre
     const isBusy = () => Object.hasOwn(window, 'fakeHost') && window.fakeHost.pending > 0;
     for (let idle = 0; idle < 2; idle = isBusy() ? 0 : idle + 1) await new Promise(requestAnimationFrame);
     onScreen?.();
-    const button = all('.prediction button:enabled')[choice];
+    const button = all('.choice:enabled')[choice];
     const [step, stepCount] = textOf(selectors.position).match(/\d+/g)!.map(Number);
     screens.push({
       step: step!,

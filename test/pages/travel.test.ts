@@ -166,7 +166,7 @@ describe.each([
 test('a first visit plays its last move, and then shows the whole run', async () => {
   const [moving, still] = [await openEditor(true, true), await openEditor(false, true)];
   for (const page of [moving, still]) {
-    const choices = page.locator('.prediction button:enabled');
+    const choices = page.locator('.choice:enabled');
     const next = page.getByRole('button', { name: 'Next', exact: true });
     while (await page.getByRole('button', { name: 'Show the whole run' }).isVisible()) {
       const before = await page.locator('.side').innerText();

@@ -48,7 +48,7 @@ export function visibleContent() {
   const texts = (elements: HTMLElement[]) => elements.map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
 
   const next = visible('button').find(({ textContent }) => textContent.trim() === 'Next');
-  const button = visible('.prediction button:enabled')[0] ?? next;
+  const button = visible('.choice:enabled')[0] ?? next;
   return {
     arrows: visible('svg .message, .panel-arrow').length,
     arrowLabels: texts(visible('svg .label.type, .panel-label.delivered')),

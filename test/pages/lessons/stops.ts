@@ -86,7 +86,9 @@ function expectFigureAtEnding(screens: Screens, stepTop: number | undefined, vie
 /** The question keeps its answer. The diagram can have scrolled, so its shapes are compared without their positions. */
 async function expectBackToRestore(page: Page, selectors: typeof EDITOR, screens: Screens): Promise<void> {
   const contentOf = ({ layout: { figure, noteTop, rowYs }, ...screen }: Screens[number]) => {
-    return { ...screen, figure, noteTop, arrowheads: rowYs.length };
+    // The feedback of a prediction gets its links only after the result.
+    const text = screen.text.replaceAll(/ ?Show this run/g, '');
+    return { ...screen, text, figure, noteTop, arrowheads: rowYs.length };
   };
   const backwards = await page.evaluate(readToEnd, { selectors, choice: 0, isBackwards: true });
   const forwards = screens.filter(({ isQuestion }) => !isQuestion);

@@ -174,7 +174,7 @@ function pressNext(): boolean {
       each.checkVisibility({ visibilityProperty: true }),
     );
   if (visible('.lesson-ending') !== undefined) return false;
-  (visible('.prediction button:enabled') ?? visible('.next .primary')!).click();
+  (visible('.choice:enabled') ?? visible('.next .primary')!).click();
   return true;
 }
 
