@@ -78,7 +78,7 @@ describe('a violation of linearizability', () => {
     const failure = await kept(remedy, param('readFrom', 'sticky'));
     expect(failure.draft.scenario.expect.map(expectationText)).toContain('notLinearizable: kv');
     expect(sentenceOf(failure.run.trace)).toMatchObject({
-      text: expect.stringMatching(/^dave’s read starts after/),
+      text: expect.stringMatching(/^dave reads from a lagging follower/),
       kind: 'failure',
     });
   });
