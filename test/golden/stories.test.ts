@@ -28,7 +28,15 @@ const PROTOCOLS = readdirSync(join(root, 'samples/own'))
   .map(idOf);
 
 /** Study notes link to these scenarios, so their stories and Mermaid texts stay under review. */
-const FORMER_LESSONS = ['lease-pause', 'lease-pause-fenced', 'quorum-overlaps', 'rebalance-ring'];
+const FORMER_LESSONS = [
+  'lease-pause',
+  'lease-pause-fenced',
+  'quorum-overlaps',
+  'rebalance-ring',
+  'offline-last-write-wins',
+  'told-it-is-dead',
+  'raft-deposed-leader',
+];
 
 const gallery = bundledGallery();
 const onPath = gallery.scenarios.filter((each) => isOnPath(each.id)).map(({ id }) => id);
