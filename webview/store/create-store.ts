@@ -217,6 +217,7 @@ export function createStore(options: StoreOptions): Store {
       case 'passages':
       case 'predict':
       case 'nextChanged':
+      case 'editorSize':
       case 'fieldCommand':
       case 'writeNote':
       case 'rasterise':

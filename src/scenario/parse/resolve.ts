@@ -45,31 +45,11 @@ function currentVerdict({ verdict }: ScenarioValue, world: WorldSpec): ScenarioV
 
 /** Resolves a scenario. `value` must have been parsed from `root` without errors. */
 export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: ReadonlyMap<string, string>): Scenario {
-  const { runs: maxRuns = DEFAULT_TABLE_RUNS, ...limits } = value.limits ?? {};
+  const maxRuns = value.limits?.runs ?? DEFAULT_TABLE_RUNS;
   const expect = (value.expect ?? []).map((item, i) =>
     expectationOf(item, value.sessions, model, spanOf(root, 'expect', i)),
   );
-  const params = withDefaults(model.params, value.params);
-  const optIns = optInsOf(model, params, expect);
-  const world: WorldSpec = {
-    title: value.title ?? '',
-    model,
-    params,
-    seed: value.seed ?? DEFAULT_SEED,
-    nodes: [...nodes].map(([id, role]) => ({ id, role })),
-    network: {
-      ...networkOf(value.network ?? {}),
-      ...(value.regions === undefined ? {} : { regionOf: regionOf(value.regions) }),
-    },
-    ...(value.starts === undefined ? {} : { starts: value.starts }),
-    clocks: clocksOf(value.clocks ?? {}),
-    ...(value.disks === undefined ? {} : { disks: disksOf(value.disks) }),
-    workload: (value.workload ?? []).map((item) => operationOf(item, model.operations[item.op]!.args)),
-    faults: (value.faults ?? []).map((fault) => faultOf(fault, { nodes, regions: value.regions ?? {} })),
-    untilUs: value.until ?? DEFAULT_UNTIL_US,
-    limits: { ...DEFAULT_LIMITS, ...limits },
-    ...(optIns.length === 0 ? {} : { optIns }),
-  };
+  const world = worldOf(value, model, nodes, expect);
   const verdict = currentVerdict(value, world);
   return {
     title: world.title,
@@ -94,6 +74,36 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
     notes: (value.notes ?? []).map((item, i) => noteOf(item, itemOf(root, 'notes', i))),
     ...(value.explore === undefined ? {} : { explore: value.explore }),
     ...(value.compare === undefined ? {} : { compare: { node: value.compare.node, with: value.compare.with } }),
+  };
+}
+
+function worldOf(
+  value: ScenarioValue,
+  model: Model,
+  nodes: ReadonlyMap<string, string>,
+  expect: Scenario['expect'],
+): WorldSpec {
+  const { runs: _, ...limits } = value.limits ?? {};
+  const params = withDefaults(model.params, value.params);
+  const optIns = optInsOf(model, params, expect);
+  return {
+    title: value.title ?? '',
+    model,
+    params,
+    seed: value.seed ?? DEFAULT_SEED,
+    nodes: [...nodes].map(([id, role]) => ({ id, role })),
+    network: {
+      ...networkOf(value.network ?? {}),
+      ...(value.regions === undefined ? {} : { regionOf: regionOf(value.regions) }),
+    },
+    ...(value.starts === undefined ? {} : { starts: value.starts }),
+    clocks: clocksOf(value.clocks ?? {}),
+    ...(value.disks === undefined ? {} : { disks: disksOf(value.disks) }),
+    workload: (value.workload ?? []).map((item) => operationOf(item, model.operations[item.op]!.args)),
+    faults: (value.faults ?? []).map((fault) => faultOf(fault, { nodes, regions: value.regions ?? {} })),
+    untilUs: value.until ?? DEFAULT_UNTIL_US,
+    limits: { ...DEFAULT_LIMITS, ...limits },
+    ...(optIns.length === 0 ? {} : { optIns }),
   };
 }
 

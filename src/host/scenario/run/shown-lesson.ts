@@ -7,7 +7,13 @@ import type { ShownLesson } from '../../../rpc/lesson';
 export function shownLessonOf(scenario: string): ShownLesson | undefined {
   const text = lessonTextOf(scenario);
   const figure = reproducedFigureOf(scenario);
-  return text && { ...text, ...experimentTexts(scenario), figure: figure && byEdition((edition) => figureNumberOf(figure, edition)) };
+  return (
+    text && {
+      ...text,
+      ...experimentTexts(scenario),
+      figure: figure && byEdition((edition) => figureNumberOf(figure, edition)),
+    }
+  );
 }
 
 function experimentTexts(scenario: string): Pick<ShownLesson, 'buttons' | 'choiceRuns'> {
