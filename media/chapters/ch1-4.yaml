@@ -119,7 +119,7 @@ scenarios:
       - label: Make the bug rarer
         change: { params: { bugPer10000: 200 } }
         verdict:
-          text: All 15 requests succeed, so the bug is released, and a later request fails. A reliable test needs about 150 requests.
+          text: All 15 requests succeed, so the bug is released, and a later request fails. A 95% chance to find it takes 150 requests.
           result: the rarer bug is released
           at: { kind: deliver, type: Failed }
           highlight:
@@ -313,11 +313,11 @@ scenarios:
         expect: [{ violated: no-stale-read }]
       - when: { bob reads at: 3s..3.2s, Consistency first: off }
         verdict:
-          text: The partition has healed, but bob’s read arrives before the next gossip message, so he still misses alice’s write.
+          text: The partition has healed, but bob’s read arrives before the next gossip, so he misses alice’s write.
           result: available, but stale
           at: { kind: violation }
           highlight:
-            phrase: bob’s read arrives before the next gossip message
+            phrase: bob’s read arrives before the next gossip
             events: [{ kind: deliver, type: Read }, { kind: deliver, type: Gossip, node: right }]
         expect: [{ violated: no-stale-read }]
       - when: { bob reads at: 3.4s..3.8s, Consistency first: off }
@@ -331,7 +331,7 @@ scenarios:
         expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, result: closed } }]
       - when: { bob reads at: 1s..1.4s, Consistency first: on }
         verdict:
-          text: The isolated replica can’t reach a majority, so it rejects bob’s read. It can’t know whether alice has already written.
+          text: bob’s replica can’t reach a majority, so it can’t know whether alice has written. It rejects his read.
           result: consistent, but unavailable
           at: { kind: return, node: bob }
           highlight:
@@ -353,7 +353,7 @@ scenarios:
         expect: [{ holds: no-stale-read }, { event: { kind: return, node: bob, status: fail } }]
       - when: { bob reads at: 3s..3.8s, Consistency first: on }
         verdict:
-          text: The partition heals before bob’s read arrives, so his replica reaches a majority, and he reads “closed” this time.
+          text: The partition heals before bob’s read, so his replica reaches a majority, and he reads “closed” this time.
           result: bob reads “closed”
           at: { kind: return, node: bob }
           highlight:
@@ -408,7 +408,7 @@ scenarios:
     outcomes:
       - when: { The partition heals at: 1.2s..2s }
         verdict:
-          text: The partition heals before bob’s read arrives, so his replica reaches a majority, and he reads “closed” this time.
+          text: The partition heals before bob’s read, so his replica reaches a majority, and he reads “closed” this time.
           result: bob reads “closed”
           at: { kind: return, node: bob }
           highlight:

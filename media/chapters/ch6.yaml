@@ -308,7 +308,7 @@ scenarios:
             label: Append a digit to the key
             change: { params: { salt: 10 } }
             verdict:
-              text: Each digit makes a different key, so these four writes go to four shards. A read must now fetch all ten keys.
+              text: Each digit makes a different key. Here the four writes hash to four shards. A read must now fetch all ten keys.
               result: four shards share the writes
               at: { kind: deliver, type: Put, nth: 4 }
               highlight:
@@ -340,7 +340,7 @@ scenarios:
         expect: [{ violated: no-hot-shard }, { event: { kind: deliver, type: Put, node: shard-1, count: 4 } }]
       - when: { Number of salt values: 2 }
         verdict:
-          text: The salt turns “concert” into two keys, so two shards share the writes. A read must now fetch both keys.
+          text: The salt turns “concert” into two keys, which hash to two shards here. A read must now fetch both keys.
           result: two shards share the writes
           at: { kind: deliver, type: Put, nth: 4 }
           highlight:
@@ -353,7 +353,7 @@ scenarios:
           - { event: { kind: deliver, type: Put, node: shard-4 } }
       - when: { Number of salt values: 3 }
         verdict:
-          text: The salt turns “concert” into three keys, so three shards share the writes. A read must now fetch all three keys.
+          text: The salt turns “concert” into three keys, which hash to three shards here. A read must now fetch all three keys.
           result: three shards share the writes
           at: { kind: deliver, type: Put, nth: 4 }
           highlight:
@@ -370,7 +370,7 @@ scenarios:
           - { event: { kind: deliver, type: Put, node: shard-4 } }
       - when: { Number of salt values: 4 }
         verdict:
-          text: The salt turns “concert” into four keys, so four shards share the writes. A read must now fetch all four keys.
+          text: The salt turns “concert” into four keys, which hash to four shards here. A read must now fetch all four keys.
           result: four shards share the writes
           at: { kind: deliver, type: Put, nth: 4 }
           highlight:
@@ -471,8 +471,13 @@ scenarios:
     try: Move alice’s query. When does she find “miso”?
     outcomes:
       - when: { alice queries at: 15ms..25ms }
-        like: index-global-stale
-        append: false
+        verdict:
+          at: { kind: violation }
+          text: The query arrives before the index update, so alice doesn’t find her new recipe “miso”.
+          result: the query misses “miso”
+          highlight:
+            phrase: The query arrives before the index update
+            events: [{ kind: deliver, type: Query }, { kind: deliver, type: Index }]
         expect: [{ violated: fresh-query }, { event: { kind: return, name: query, result: [pho] } }]
       - when: { alice queries at: 30ms..50ms }
         verdict:

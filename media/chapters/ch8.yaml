@@ -169,12 +169,14 @@ scenarios:
         expect: [{ violated: sent-once }, { violated: strong-accuracy }]
       - when: { Timeout: 2.3s..5s }
         verdict:
-          text: The late heartbeat arrives before the timeout, so node-1 keeps its job, and ann gets one e-mail this time.
+          text: The timeout exceeds the 2.2 s between node-1’s heartbeats, so ann gets one e-mail this time.
           result: ann gets one e-mail
           at: { kind: deliver, type: Email }
           highlight:
-            phrase: The late heartbeat arrives before the timeout
-            events: [{ kind: deliver, type: Heartbeat, from: node-1, nth: 2 }]
+            phrase: the 2.2 s between node-1’s heartbeats
+            events:
+              - { kind: deliver, type: Heartbeat, from: node-1, nth: 1 }
+              - { kind: deliver, type: Heartbeat, from: node-1, nth: 2 }
         expect: [{ holds: strong-accuracy }, { event: { kind: deliver, type: Email, count: 1 } }]
     keyPoints:
       - $TIMEOUT
@@ -258,7 +260,7 @@ scenarios:
             label: A timeout of 150 ms
             change: { params: { timeout: 150ms }, until: 800ms }
             verdict:
-              text: The clients retry more often, so the queue grows faster. Neither search succeeds.
+              text: The clients retry more often, so the queue grows faster. A search needs 200 ms of work, so every attempt times out.
               result: the queue grows faster
               highlight:
                 phrase: The clients retry more often
@@ -584,11 +586,11 @@ scenarios:
     outcomes:
       - when: { Vector clock: on }
         verdict:
-          text: In the vectors, alice’s counter is higher for “pizza”, and carol’s is higher for “sushi”. So these posts are concurrent.
+          text: alice’s counter is higher in “pizza”, and carol’s in “sushi”, so these posts are concurrent.
           result: “pizza” and “sushi” are concurrent
           at: { kind: deliver, node: carol, nth: 3 }
           highlight:
-            phrase: the vectors
+            phrase: alice’s counter is higher in “pizza”, and carol’s in “sushi”
             events: [{ kind: deliver, node: carol, nth: 3 }, { kind: deliver, node: alice, nth: 2 }]
         expect: [{ holds: cause-first }, { holds: order-means-cause }]
     keyPoints:
@@ -684,6 +686,17 @@ scenarios:
     practice: use it only with clocks that report a small uncertainty, as Google’s Spanner does.
     cost: Each write waits for twice the uncertainty.
     try: Turn it off, and watch bob’s timestamp.
+    outcomes:
+      - when: { Commit wait: off }
+        verdict:
+          text: The two intervals overlap, and bob’s later write gets the timestamp 15 ms, which is lower than alice’s 18 ms.
+          result: later write, lower timestamp
+          highlight:
+            phrase: The two intervals overlap
+            values:
+              - { at: { kind: clock, node: berlin, nth: 1 }, text: "10" }
+              - { at: { kind: clock, node: tokyo, nth: 1 }, text: "7" }
+        expect: [{ violated: external-consistency }]
 
   lease-expires:
     name: Process pause
@@ -814,7 +827,7 @@ scenarios:
                   - lose: { from: s4, to: s2, type: AppendEntries, nth: 1 }
               until: 255ms
             verdict:
-              text: s1 also requests votes for term 1. But s3, s4 and s5 have already voted for s4, so s1 gets only two votes.
+              text: s1 misses s4’s messages, and requests votes for term 1. But s3, s4 and s5 have already voted for s4, so s1 gets only two votes.
               result: s1 has no majority
               at: { kind: quorum, node: s1, nth: 2 }
               highlight:
