@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { sharedBrowser } from '../browser';
 import { root } from '../bundled';
@@ -57,6 +57,7 @@ async function openPlayer(id: string, file = 'full.html') {
 }
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const overflowPx = (locator: Locator) => locator.evaluate((element) => element.scrollWidth - element.clientWidth);
 
 /** Presses a button until a stop has `selector`. Consecutive stops have different texts. */
 async function pressUntil(page: Page, name: 'Next' | 'Back', selector: string): Promise<void> {
@@ -90,6 +91,8 @@ describe.each([
     await button(page, 'Show this run').first().click();
     await page.locator('.choice-run [data-result=wrong]').waitFor();
     await expectVerdict(page, /twice/);
+    await expect.poll(() => page.locator('.choice-run .setup').innerText()).toMatch(/original run:\s+Both requests/);
+    await expect.poll(() => overflowPx(button(page, 'Back to the question'))).toBe(0);
     await button(page, 'Back to the question').click();
     await expectAnswer(page, ['✕', '✓', '3']);
 
@@ -106,7 +109,7 @@ describe.each([
     await answer(page, 1);
     expect(await page.locator('.run-link').count()).toBe(0);
     await pressUntil(page, 'Next', '.rule');
-    await button(page, 'Show the run of the right prediction').click();
+    await button(page, 'Show the run of the right answer').click();
     await button(page, 'Back to the question').click();
     await expectAnswer(page, ['✓', '✕', '3']);
     await button(page, 'Show this run').waitFor();

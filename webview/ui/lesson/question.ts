@@ -63,7 +63,7 @@ export function choiceRunLinks(
 ): TemplateResult[] {
   const offered = feedbackOn(question, chosen).filter(({ choice }) => runs.indices.includes(choice));
   return offered.map(({ choice }) =>
-    runLink(`Show the run of ${choice === chosen ? 'your' : 'the right'} prediction`, () => runs.show(choice)),
+    runLink(`Show the run of ${choice === chosen ? 'your' : 'the right'} answer`, () => runs.show(choice)),
   );
 }
 
@@ -74,10 +74,10 @@ export function choiceRunTemplate(
   content: QuestionView['content'],
 ): TemplateResult {
   return html`<div class="prediction choice-run" role="group" aria-label="The answer that this run shows">
-    ${question.setup === '' ? nothing : html`<div class="setup">${content(question.setup)}</div>`}
+    <div class="setup"><strong>Question about the original run:</strong> ${content(question.setup)}</div>
     <div class="ask">${content(question.ask)}</div>
     <ol role="list"><li>${choiceButton(question, index, index, { content, choose() {} })}</li></ol>
-    <div class="feedback"><div>The diagram shows the run for this answer.</div></div>
+    <div class="feedback"><div>The diagram now shows a changed run that tests this answer.</div></div>
   </div>`;
 }
 
