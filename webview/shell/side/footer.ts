@@ -1,7 +1,6 @@
 /** The fixed last row of the column, with *Back* and *Next*. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { classMap } from 'lit/directives/class-map.js';
 import { END_KEY, NO_CHOICE } from '../../../src/trace/stops';
 import type { NextScenario } from '../../features/notes/next-scenario';
 import type { StopMoves } from '../../features/notes/stop-moves';
@@ -35,8 +34,9 @@ function nextButton(run: Run, { key, asked }: EditorStop, moves: StopMoves, next
   // A title starts with its term, and the rest can reveal the outcome.
   const name = next.isSummary ? undefined : title?.split(': ')[0];
   const suffix = name === undefined ? icon('chevron-right') : html` <small>${name}</small>`;
-  const classes = { skip: action === 'Skip', leaves: name !== undefined, returns };
-  return html`<button class="primary ${classMap(classes)}" title="${title ?? action} (${shortcut})" aria-keyshortcuts=${shortcut}
+  const forwardLook = name === undefined ? '' : 'leaves';
+  const look = returns ? 'returns' : forwardLook;
+  return html`<button class="primary ${action === 'Skip' ? 'skip' : look}" title="${title ?? action} (${shortcut})" aria-keyshortcuts=${shortcut}
     aria-disabled=${leaves && title === undefined} @click=${moves.forward}><span>${label}</span>${returns ? nothing : suffix}</button>`;
 }
 
