@@ -1,9 +1,10 @@
 /** The experiments of a lesson, beside the reader's own changes and the tabs. */
 // @module-tag slow
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { experimentsOf } from '../../src/notes/course/lessons';
 import type { ViewMessage } from '../../src/rpc/messages';
 import { lessonWindow } from './lesson-window';
+import { FakeWindow } from './walk/fake/window';
 
 const WITH_KEY = 'reply-lost-with-key';
 const UNDO: ViewMessage = { type: 'whatIf', what: 'undo' };
@@ -49,6 +50,18 @@ test('Next lesson closes a tab whose control has moved, and Answer again asks it
   expect(tabs()).toEqual([WITH_KEY]);
   await answerAgain();
   expect(page()).toMatchObject({ whatIf: '', events: original, commands: ['predict'] });
+});
+
+test('a lesson stays in its preview tab after a control has moved, but not after the reader’s own change', async () => {
+  const execute = vi.spyOn(FakeWindow.prototype, 'execute');
+  onTestFinished(() => execute.mockRestore());
+  const { window, page, send, settled } = await lessonWindow('reply-lost');
+  await send({ type: 'request', id: 2, method: 'controls', args: { run: page().run } });
+  await send({ type: 'request', id: 2, method: 'setControl', args: { key: 1, control: 1, positions: [0, 1] } });
+  expect(page().whatIf).not.toBe('');
+  expect(execute).not.toHaveBeenCalledWith('workbench.action.keepEditor');
+  await settled(window.execute('faultline.crashHere', { event: 3 }));
+  expect(execute).toHaveBeenCalledWith('workbench.action.keepEditor');
 });
 
 test('a run that equals another lesson does not open that lesson, whose question is still asked', async () => {

@@ -4,6 +4,7 @@ import type { Uri } from 'vscode';
 import type { WhatIfState } from '../../../rpc/messages';
 import type { Draft } from '../../../scenario/edit/draft';
 import type { Gesture } from '../../../scenario/edit/gesture';
+import { isBundled } from '../../bundled-files';
 import type { LiveRun } from '../../view/feed';
 import type { View } from '../../view/views';
 import { CHANGED_SINCE, failingText } from './change-drafts';
@@ -12,7 +13,7 @@ import type { ScenarioStore } from '../open/scenario-store';
 import { storePreviousText } from '../../documents/previous-texts';
 import { editedFailures } from '../what-if/edited-failures';
 import type { EditedFailure } from '../what-if/edited-failures';
-import { changesRun, describeSteps } from '../what-if/what-if';
+import { changesRun, describeSteps, hasOwnChanges } from '../what-if/what-if';
 import type { WhatIfStep } from '../what-if/what-if';
 import type { NextStep } from '../what-if/what-if-edits';
 import type { ShownWhatIf } from './view-controls';
@@ -136,7 +137,8 @@ export function createWhatIfSteps(store: ScenarioStore, onError: (error: unknown
   ): Promise<string | undefined> {
     const steps = [...previous, next.step];
     // Opening another file would replace a preview tab, and so end its what-if.
-    if (view.panel.active) void commands.executeCommand('workbench.action.keepEditor');
+    const keepsTab = !isBundled(view.uri) || hasOwnChanges(steps);
+    if (keepsTab && view.panel.active) void commands.executeCommand('workbench.action.keepEditor');
     if (failure === undefined) return void store.find(view.uri)?.setWhatIf(steps);
     const { runEditedFailure } = await import('../what-if/what-if-edits');
     const original = editedFailures.get(failure)?.original ?? failure;
