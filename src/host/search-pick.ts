@@ -36,9 +36,11 @@ export function showSearchPick<T extends QuickPickItem, V>(
       resolve(value);
       pick.hide();
     };
+    const firstResult = (): T | undefined => (pick.value.trim() === '' ? undefined : pick.items[0]);
     pick.onDidAccept(() => {
       if (pick.busy) earlyQuery = pick.value;
-      else accept(pick.activeItems[0]);
+      // No item is active if the choices have loaded, but the window has not received them yet.
+      else accept(pick.activeItems[0] ?? firstResult());
     });
     pick.onDidHide(() => {
       isHidden = true;
@@ -55,7 +57,7 @@ export function showSearchPick<T extends QuickPickItem, V>(
       pick.onDidChangeValue(list);
       pick.busy = false;
       list();
-      if (earlyQuery === pick.value && earlyQuery.trim() !== '') accept(pick.items[0]);
+      if (earlyQuery === pick.value) accept(firstResult());
     }, reject);
   });
 }

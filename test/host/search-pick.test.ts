@@ -31,3 +31,13 @@ test.each([
   pick.hide();
   expect(await chosen).toBe(accepted);
 });
+
+test('Enter accepts the first result if the window has no active item yet', async () => {
+  const choices = Promise.resolve({ all: [], search: (label: string) => [{ label }] });
+  const chosen = showSearchPick('Search', choices, ({ label }) => label);
+  pick.value = 'lease';
+  await choices;
+  pick.pressEnter();
+  pick.hide();
+  expect(await chosen).toBe('lease');
+});
