@@ -37,7 +37,7 @@ export interface ScaledPanels extends PanelsLayout {
 
 const SCALES = [2.4, 2, 1.7, 1.5, 1.35, 1.2, 1.1, 1, 0.92];
 
-/** Lays out a main picture at the largest scale at which it fits. If there is none, the picture scrolls at scale 1. */
+/** Lays out a main picture at the largest scale at which it fits. If there is none, the picture scrolls. */
 export function fitPanels(
   context: PanelContext,
   data: PanelsData,
@@ -53,7 +53,11 @@ export function fitPanels(
     const layout = at(scale);
     if (layout.widthPx * scale <= size.widthPx && layout.heightPx * scale <= size.heightPx) return layout;
   }
-  return at(1);
+  const natural = at(1);
+  if (data.is !== 'runs') return natural;
+  // The reader compares the runs, so they shrink if that saves a row.
+  const smallest = at(Math.max(minScale, SCALES.at(-1)!));
+  return smallest.heightPx < natural.heightPx ? smallest : natural;
 }
 
 /** Returns the panel that has changed last, which a picture that scrolls keeps in view. */

@@ -7,7 +7,8 @@ import { BOLD_WIDTH_FACTOR } from '../frame/ruler';
 import { GAP_PX, LINE_PX, PADDING_PX, columnCount, letterOf, panelWidthPx } from './panel';
 import type { Panel, PanelContent, PanelContext } from './panel';
 
-const LANE_PX = { min: 84, max: 200 };
+/** At the min, three runs of two nodes share a row in a laptop's editor between the side bar and Chat. */
+const LANE_PX = { min: 80, max: 200 };
 const ARROW_LINE_PX = 11;
 /** Space for the labels left of the first lane and right of the last. */
 const SIDE_PX = { left: 60, right: 70 };

@@ -90,3 +90,26 @@ test('only a cramped or an enlarged editor has the button', async () => {
   await button('Restore the layout').click();
   await expect.poll(sent).toContainEqual({ type: 'restoreLayout' });
 });
+
+test('a switch is beside its label', async () => {
+  await open();
+  await showHosted(view, await withExperiments('reply-lost-with-key'), false);
+  await view.press('End');
+  const gapPx = async () => {
+    const label = await boxOf('.is-switch bdi');
+    return (await boxOf('.is-switch input')).x - label.x - label.width;
+  };
+  await expect.poll(gapPx).toBeLessThan(16);
+});
+
+test('the three runs of “Partial failure” share one row', async () => {
+  await open();
+  await showBundled(view, 'cannot-tell-apart');
+  await view.press('End');
+  const offsets = async () => {
+    const cards = view.page.locator('.panel-card:visible');
+    const tops = await cards.evaluateAll((all) => all.map((card) => card.getBoundingClientRect().top));
+    return tops.map((top) => top - tops[0]!);
+  };
+  await expect.poll(offsets).toEqual([0, 0, 0]);
+});
