@@ -94,6 +94,11 @@ test('every file in media/starters belongs to a starter', () => {
 });
 
 describe('`new --from`', () => {
+  test('suggests a scenario for a subject that is no id', async () => {
+    const { status, err } = await faultline('new', 'other', '--from', 'write skew');
+    expect([status, err]).toEqual([2, expect.stringMatching(/did you mean .*write-skew/)]);
+  });
+
   it('lists the starters for an unknown one, and writes nothing', async () => {
     const { status, err } = await faultline('new', 'other', '--from', 'shopping');
     expect([status, err]).toEqual([2, expect.stringContaining('valid: webhook, outbox, consumer')]);

@@ -2,6 +2,7 @@
 import { nearest } from '../../base/wording/suggest';
 import { MODELS } from '../../models/registry';
 import { findTemplateSource } from '../../notes/course/template-source';
+import { createScenarioSearch } from '../../notes/search/scenarios';
 import { openDraft } from '../../scenario/edit/draft';
 import { newScenarioText } from '../../scenario/language/template';
 import { STARTERS } from '../../scenario/starters';
@@ -28,5 +29,6 @@ function reportUnknownSource(from: string, io: Io): ExitStatus {
   const starters = STARTERS.map(({ id }) => id);
   const ids = [...STARTERS, ...MODELS, ...gallery().scenarios].map(({ id }) => id);
   const valid = `${starters.join(', ')}, or an id from \`faultline scenarios\` or \`faultline models\``;
-  return inputError(io, `--from cannot be "${from}"; valid: ${valid}`, nearest(from, ids));
+  const suggestion = nearest(from, ids) ?? createScenarioSearch(gallery())(from)[0]?.id;
+  return inputError(io, `--from cannot be "${from}"; valid: ${valid}`, suggestion);
 }

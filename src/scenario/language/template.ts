@@ -5,6 +5,7 @@ import { entryLines, flowText, mergedRoot } from '../parse/standalone';
 import { entryAt, valueAt } from '../parse/yaml-tree';
 import type { Entry, MapTree } from '../parse/yaml-tree';
 import type { Expectation, Scenario } from '../scenario';
+import { MAX_TITLE_CHARS } from '../schema/limits';
 import { suggestedFaults } from './template-faults';
 
 /** The keys that determine the run or its layout, apart from `params`, `nodes` and `faults`. */
@@ -36,14 +37,17 @@ const PROPERTY_KINDS: readonly Expectation['kind'][] = [
 const MAX_EXPECTATIONS = 3;
 const MAX_INLINE_CHARS = 90;
 
-/** Returns the text, with LF line endings. `see` is its chapter note; without one, the note follows the run. */
-export function newScenarioText(original: Draft, see?: string): string {
+/**
+ * Returns the text, with LF line endings. `see` is its chapter note; without one, the note follows the run.
+ * The search `query` becomes the title if it is a question.
+ */
+export function newScenarioText(original: Draft, see?: string, query = ''): string {
   const { scenario, models } = original;
   const { model } = scenario.world;
   const root = mergedRoot(original.text, original.files)!;
   const setup = [
     'faultline: 1',
-    `title: ${JSON.stringify(templateTitle(model))}`,
+    `title: ${JSON.stringify(questionIn(query) ?? templateTitle(model))}`,
     `about: ${JSON.stringify(model.summary)}`,
     `model: ${model.id} # “Show Protocol…” lists its parameters, operations and invariants.`,
     ...paramLines(root, scenario),
@@ -61,6 +65,11 @@ export function newScenarioText(original: Draft, see?: string): string {
     ...(see === undefined ? [] : ['notes:', `  - see: ${see}`]),
     '',
   ].join('\n');
+}
+
+function questionIn(query: string): string | undefined {
+  const text = query.replace(/\s+/g, ' ').trim();
+  return text.endsWith('?') && text.length <= MAX_TITLE_CHARS ? text : undefined;
 }
 
 function paramLines(root: MapTree, { world: { model } }: Scenario): string[] {

@@ -19,6 +19,7 @@ import { uriOf } from '../../gallery';
 import type { Host } from '../../host';
 import { openSource } from '../../open';
 import { showSearchPick } from '../../search-pick';
+import type { SearchChoices } from '../../search-pick';
 import { isBlankScenario } from '../open/open-scenario';
 import { openMermaid } from './open-mermaid';
 import { modelChoices } from './pick-model';
@@ -26,7 +27,12 @@ import type { ModelChoice } from './pick-model';
 import { STARTER_ENTRIES } from './starter-choices';
 import { encodingObstacle } from '../../documents/encoding-guard';
 
-type Choice = ModelChoice & { readonly starter?: Starter; readonly scenario?: GalleryScenario };
+type Choice = ModelChoice & {
+  readonly starter?: Starter;
+  readonly scenario?: GalleryScenario;
+  /** The search text that found this choice. */
+  readonly query?: string;
+};
 
 const MERMAID: Choice = {
   label: 'Step through my Mermaid diagram',
@@ -54,15 +60,22 @@ export async function newScenario(host: Host, argument: unknown): Promise<Uri | 
   if (chosen?.starter) return copyStarter(host, chosen.starter);
   if (chosen === MERMAID) return openMermaid(host);
   const source = await sourceOf(host, chosen);
-  return source && createFrom(host, source);
+  return source && createFrom(host, source, chosen?.query);
 }
 
 function pickStart(host: Host, placeholder: string, leading: SearchEntry<Choice>[]): Promise<Choice | undefined> {
   return showSearchPick<Choice, Choice>(
     placeholder,
-    host.gallery().then((gallery) => modelChoices(gallery, leading, scenarioChoice)),
+    host.gallery().then((gallery) => withQueries(modelChoices(gallery, leading, scenarioChoice))),
     (choice) => (choice.model || choice.scenario || choice.starter || choice === MERMAID ? choice : undefined),
   );
+}
+
+function withQueries({ all, search }: SearchChoices<Choice>): SearchChoices<Choice> {
+  return {
+    all,
+    search: (query) => search(query).map((choice) => (choice === MERMAID ? choice : { ...choice, query })),
+  };
 }
 
 function scenarioChoice(scenario: GalleryScenario): Choice {
@@ -74,25 +87,26 @@ async function sourceOf(host: Host, choice: Choice | undefined): Promise<Templat
   return choice?.model && sourceOfModel(await host.gallery(), choice.model.id);
 }
 
-async function createFrom(host: Host, source: TemplateSource): Promise<Uri | undefined> {
-  const text = await templateOf(source);
+async function createFrom(host: Host, source: TemplateSource, query?: string): Promise<Uri | undefined> {
+  const text = await templateOf(source, query);
   return createScenario(host, { name: `${source.name}.scenario.yaml`, text: () => text, showsText: true });
 }
 
-async function templateOf({ scenario, see }: TemplateSource): Promise<string> {
+async function templateOf({ scenario, see }: TemplateSource, query?: string): Promise<string> {
   const uri = uriOf(scenario);
   const text = await readText(uri);
   const loaded = await loadScenarioFiles(uri, text, currentText);
   const opened = openDraft(text, MODELS, loaded?.files);
   if (!opened.ok) throw new Error(`${scenario.path} cannot be read: ${opened.message}`);
-  return newScenarioText(opened.draft, see);
+  return newScenarioText(opened.draft, see, query);
 }
 
 /** Fills an empty scenario with the template of a chosen protocol or bundled scenario, and shows its source. */
 export async function insertTemplate(host: Host, uri: Uri): Promise<void> {
-  const source = await sourceOf(host, await pickStart(host, 'Select the protocol of this scenario', []));
+  const chosen = await pickStart(host, 'Select the protocol of this scenario', []);
+  const source = await sourceOf(host, chosen);
   if (source === undefined) return;
-  const template = await templateOf(source);
+  const template = await templateOf(source, chosen?.query);
   const document = await workspace.openTextDocument(uri);
   if (!isBlankScenario(document.getText())) return;
   const obstacle = await encodingObstacle(document, template);
