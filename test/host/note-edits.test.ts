@@ -117,6 +117,29 @@ describe.each(['CRLF', 'Windows-1251', 'unsaved', 'ignored'])('in a file that is
   });
 });
 
+test.each(['', 'title Write\n'])('a note on a Markdown diagram appears, and follows a rename (%j)', async (title) => {
+  const text = (section('Pay', 'ok') + section('Refund', 'no')).replaceAll('sequenceDiagram\n', `$&${title}`);
+  const { uri } = await openFile('flows.md', text);
+  await settled(window.execute('vscode.openWith', uri, RECORDING));
+  const page = window.tabs.tabs[0]!.panel!.page!;
+  await run('addNote', { event: 0, text: 'Why?' });
+  expect(page.notes).toMatchObject([{ text: 'Why?', event: 0 }]);
+  await settled(page.send({ type: 'showExecution', execution: 2 }));
+  expect(page.notes).toEqual([]);
+  await settled(window.rename({ oldUri: uri, newUri: uriOf('shop.md') }));
+  expect(window.disk.read(uriOf('shop.md.anna.notes.md'))).toContain('# Notes on [shop.md](shop.md)');
+});
+
+test.each([
+  ['Lost reply: does a "retry" charge twice? ', 'Lost reply: does a "retry" charge twice?'],
+  ['lost reply', 'Request and reply: what happens?'],
+])('a new scenario for the query %j has the title %j', async (query, title) => {
+  await openFile('ddia.md', NOTES);
+  window.query = query;
+  const uri = (await run('newScenario')) as Uri;
+  expect(window.disk.read(uri)).toContain(`title: ${JSON.stringify(title)}`);
+});
+
 test('a remark with the old label is skipped, and needs a question once it is edited', async () => {
   const document = await openFile('ddia.md', NOTES);
   await insert(SECRET);

@@ -177,7 +177,7 @@ export function omissionWarning(path: string, omission: string): string {
 function runsByName(folder: string, names: readonly string[]): ReadonlyMap<string, readonly string[]> {
   const runs = new Map<string, string[]>();
   for (const name of new Set(names)) {
-    if (name.endsWith('.md')) continue;
+    if (name.endsWith(NOTES_EXTENSION)) continue;
     for (const key of new Set([name, runName(name)].map(foldedPath))) addTo(runs, key, folder + name);
   }
   return runs;

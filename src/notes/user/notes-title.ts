@@ -9,6 +9,7 @@ import { runName } from './run-name';
 
 export const BUNDLED_PREFIX = 'faultline:/';
 const TITLE = /^(\uFEFF? {0,3}#[ \t][^\n]*?)(?:\]\((?:<([^<>\n]+)>|([^\s()]+))\)|<!-- (faultline:\S+) -->)/m;
+const DOCUMENT = /\.md$/i;
 /** Only this many leading characters are searched for the title. */
 const MAX_CHARS = 5_000;
 
@@ -16,23 +17,33 @@ const MAX_CHARS = 5_000;
 export function notesTitle(title: string, link: string): string {
   return link.startsWith(BUNDLED_PREFIX)
     ? `# Notes on “${title}” <!-- ${link} -->`
-    : `# Notes on [${title}](${linkPath(link)})`;
+    : `# Notes on [${DOCUMENT.test(link) ? markdownText(baseName(link)) : title}](${linkPath(link)})`;
 }
 
-/** Returns the decoded path in the title. A link to a web page or a document names no run. */
+/**
+ * Returns the decoded path in the title. A link to a web page names no run. A link to a Markdown document can be a
+ * citation, so it names a run only in the form that `notesTitle` writes, with the file name as its label.
+ */
 export function titleLink(source: string): string | undefined {
-  const [, , bracketed, plain, bundled] = TITLE.exec(source.slice(0, MAX_CHARS)) ?? [];
+  const [, start = '', bracketed, plain, bundled] = TITLE.exec(source.slice(0, MAX_CHARS)) ?? [];
   const link = tryDecode(unescapedText(bracketed ?? plain ?? bundled ?? '').replace(/#.*/, ''));
-  return !link || /^https?:|\.md$/i.test(link) ? undefined : link;
+  if (!link || /^https?:/i.test(link)) return undefined;
+  const isCitation = DOCUMENT.test(link) && labelIn(start)?.normalize() !== baseName(link).normalize();
+  return isCitation ? undefined : link;
+}
+
+/** `start` is a title up to the end of its link's label. */
+function labelIn(start: string): string | undefined {
+  const [, label] = /#[ \t]+Notes on \[(.+)/.exec(start) ?? [];
+  return label && unescapedText(label);
 }
 
 /** Returns the run's title as `notesTitle` has stored it. Other words, such as the file's name, are no evidence. */
 export function storedRunTitle(source: string): string | undefined {
   const [, start = ''] = TITLE.exec(source.slice(0, MAX_CHARS)) ?? [];
-  const [, label] = /#[ \t]+Notes on \[(.+)/.exec(start) ?? [];
+  const title = labelIn(start);
   const link = titleLink(source);
-  if (label === undefined || link === undefined) return undefined;
-  const title = unescapedText(label);
+  if (title === undefined || link === undefined) return undefined;
   return [baseName(link), runName(link)].includes(title) ? undefined : title;
 }
 

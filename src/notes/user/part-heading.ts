@@ -2,13 +2,16 @@
  * The end of a note's heading that names its diagram or trace: `(in trace “4bf92f”)`. It is visible text, because
  * releases up to 0.10.0 reject an unknown clause in a location, but show and keep any caption.
  */
-const PART = /(?:^| )\(in ((?:diagram|trace|execution) “[^“”]*”[^()“”]*)\)$/;
+const PART = /(?:^| )\(in ((?:diagram|trace|execution) “[^“”]*”[^()“”]*)\)/g;
 
 export function headingWithPart(caption: string, part: string): string {
   return `${caption} (in ${part})`;
 }
 
+/** An edited heading can have non-breaking spaces, or more words after the part. */
 export function splitPart(heading: string): { readonly caption: string; readonly part: string | undefined } {
-  const match = PART.exec(heading);
-  return { caption: heading.slice(0, match?.index), part: match?.[1]!.normalize() };
+  const match = [...heading.replaceAll('\u00A0', ' ').matchAll(PART)].at(-1);
+  if (match === undefined) return { caption: heading, part: undefined };
+  const caption = heading.slice(0, match.index) + heading.slice(match.index + match[0].length);
+  return { caption, part: match[1]!.normalize() };
 }

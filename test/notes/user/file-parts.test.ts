@@ -49,9 +49,19 @@ test.each([
   ['an edit of a namesake', NAMESAKES, `Text\n\n${section('Lease', 'ok', 'stale')}`, '-+'],
   ['the removal of a namesake', NAMESAKES, section('Lease', 'ok'), '?'],
   ['an edit below an awkward heading', AWKWARD, AWKWARD.replace(': no', ': stale'), '-+'],
+  ['an edit below a non-breaking space', section('A\u00A0B', 'no'), FIRST + section('A\u00A0B', 'stale'), '-+'],
   ['new branches', FIRST + SECOND, BRANCHES, '-++'],
 ])('a note on the last diagram, after %s', (_, before, after, expected) => {
   expect(placesOf(noteOn(tracesOf('mermaid', before).at(-1)!), tracesOf('mermaid', after))).toBe(expected);
+});
+
+test.each([
+  ['more words', /$/, ' (ask on Monday)'],
+  ['non-breaking spaces', / /g, '\u00A0'],
+])('a note stays on its diagram if its heading gets %s', (_, from, to) => {
+  const traces = tracesOf('mermaid', FIRST + SECOND);
+  const notes = noteOn(traces[1]!).map((note) => ({ ...note, heading: note.heading.replace(from, to) }));
+  expect(placesOf(notes, traces)).toBe('-+');
 });
 
 const zipkin = (ids: string[]): string =>

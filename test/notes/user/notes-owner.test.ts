@@ -51,6 +51,8 @@ test.each([
   [titled('my%20run.trace.jsonl#step=1'), 'my run.trace.jsonl'],
   [titled('<my run.trace.jsonl>'), 'my run.trace.jsonl'],
   [notesTitle('Lost', BUNDLED), BUNDLED],
+  [notesTitle('Refund', '../my_flows (2).md'), '../my_flows (2).md'],
+  [titled('chapter-8.md'), undefined],
   [titled('%zz'), undefined],
   [titled('https://example.org/book'), undefined],
   ['# Notes\n\n[x](lost.scenario.yaml)\n', undefined],
