@@ -17,6 +17,7 @@ import { MAX_FILES, deckFiles } from './workspace/deck-files';
 import type { DeckFile } from './workspace/deck-files';
 import { variantsOfEmbedded, variantsWithoutOriginal, withVariants } from './workspace/deck-variants';
 import type { DeckEntry, EmbeddedVariants } from './workspace/deck-variants';
+import { documentNotesWarnings } from './workspace/document-notes';
 import type { Environment } from './environment';
 import { formerPagesOf, publishedFilesOf } from './former-pages';
 import { illustrate } from './illustration/illustrate';
@@ -100,6 +101,7 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
   omissions.push(...list.omittedDiagrams);
   if (isDocument || added.diagrams.length > 0)
     warnings.push(...(await variantsWithoutOriginal([...list.sources.values()], environment)));
+  warnings.push(...(await documentNotesWarnings(files, environment)));
   const { recordings } = list;
   const pages = withDistinctTitles(withQuestionsFirst(built, list), paths).flatMap((page) =>
     withExecutions(page, list.furtherExecutions.get(page.id)),

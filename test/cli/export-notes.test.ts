@@ -61,3 +61,13 @@ test('the placeholder of a missing run names its file without its folders', asyn
   const html = readFileSync(pathOf('plan.html'), 'utf8');
   expect([status, html.includes('gone.scenario.yaml'), html.includes('home-of-kim')]).toEqual([0, true, false]);
 });
+
+test('an export warns that it omits the notes on a diagram inside a Markdown file', async () => {
+  file('design/.git/HEAD', '');
+  file('design/flows.md', '# Flows\n\n```mermaid\nsequenceDiagram\nA->>B: pay\n```\n');
+  file('design/flows.md.anna.notes.md', '# Notes on [flows.md](flows.md)\n\n## Lane A\n\nWhy?\n');
+  for (const input of ['design', 'design/flows.md']) {
+    const { err } = await faultline('export', input, '--out', 'flows.html');
+    expect(err).toContain('flows.md.anna.notes.md are not included, because their diagram is inside a Markdown file.');
+  }
+});
