@@ -18,6 +18,7 @@ interface Suggestion {
 
 interface Run {
   readonly trace: Trace;
+  readonly untilUs: number;
   readonly problemCount: number;
 }
 
@@ -32,7 +33,7 @@ export function suggestedFaults(setup: string, models: readonly Model[]): string
   if (original === undefined) return [];
   const best = new Map<string, Suggestion>();
   let events = 0;
-  for (const { kind, fields } of candidatesIn(original.trace)) {
+  for (const { kind, fields } of candidatesIn(original)) {
     if (events > MAX_EVENTS && best.size > 0) break;
     const known = best.get(kind)?.reaction ?? REACTION.none;
     if (known === REACTION.newViolation) continue;
@@ -53,7 +54,11 @@ function runOf(text: string, models: readonly Model[]): Run | undefined {
   if (scenario === undefined) return undefined;
   const { trace, end } = runUnjudged(scenario);
   if (end.reason === 'limit' || end.reason === 'error') return undefined;
-  return { trace, problemCount: problems.length + unmatchedProblems(text, scenario, trace).length };
+  return {
+    trace,
+    untilUs: scenario.world.untilUs,
+    problemCount: problems.length + unmatchedProblems(text, scenario, trace).length,
+  };
 }
 
 function reactionOf(trace: Trace, original: Trace): number {
@@ -76,13 +81,13 @@ interface Candidate {
 }
 
 /** Yields every kind at its first place before any second place, because the search of a long run stops early. */
-function* candidatesIn(trace: Trace): Generator<Candidate> {
+function* candidatesIn({ trace, untilUs }: Run): Generator<Candidate> {
   const [messages, nodes] = [messageRules(trace), nodePlaces(trace)];
   const lengthUs = faultLengthUs(trace);
   for (let k = 0; k < MAX_PLACES; k++) {
     const [rule, place] = [messages[k], nodes[k]];
     if (rule !== undefined) yield { kind: 'lose', fields: rule };
-    if (place !== undefined) yield* nodeFaults(trace, place, lengthUs);
+    if (place !== undefined) yield* nodeFaults(trace, place, fittedLengthUs(lengthUs, untilUs - place.atUs));
     if (rule !== undefined) yield { kind: 'delay', fields: `${rule}, by: ${durationLiteral(lengthUs)}` };
   }
 }
@@ -101,7 +106,16 @@ function nodeFaults({ header }: Trace, { node, atUs }: NodePlace, lengthUs: numb
 
 /** A fault lasts about half of the run, rounded to one digit. */
 function faultLengthUs({ t, length }: Trace): number {
-  return Math.max(1_000, Number(((t[length - 1] ?? 0) / 2).toPrecision(1)));
+  return roundedHalfUs(t[length - 1] ?? 0);
+}
+
+/** A fault ends within the run, so that the diagram shows the recovery. */
+function fittedLengthUs(lengthUs: number, remainingUs: number): number {
+  return lengthUs < remainingUs ? lengthUs : roundedHalfUs(remainingUs);
+}
+
+function roundedHalfUs(us: number): number {
+  return Math.max(1_000, Number((us / 2).toPrecision(1)));
 }
 
 /** Returns a rule for the first message of each type. */

@@ -73,6 +73,11 @@ describe('a new scenario', () => {
     expect(scenario.notes.map(({ see, text }) => [see, text])).toEqual([[expect.stringMatching(/^ch8/), undefined]]);
   });
 
+  test('suggests a crash whose restart is part of the run', () => {
+    const { trace } = runOf(templateOf('raft').text.replace('# - crash:', '- crash:'));
+    expect(matches(trace, { kind: 'restart' })).toHaveLength(1);
+  });
+
   test('suggests a clock jump only to a protocol that reads the time of day', () => {
     expect(['ntp', 'lease'].map((id) => templateOf(id).text.includes('# - clock:'))).toEqual([true, false]);
   });
