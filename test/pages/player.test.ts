@@ -174,7 +174,9 @@ test('announces a question and its answer in a live region that stays in the pag
   const numbered = choices.map((choice, k) => `${k + 1}: ${choice}`).join(' ');
   expect(await announced()).toContain(`make this retry safe? ${numbered} Press a number to answer.`);
   await press(page, '1');
-  const [refutation, correction] = await group('Answer').locator('> div').allInnerTexts();
+  const feedback = await group('Answer').locator('> div').allInnerTexts();
+  // A link is no part of the announcement.
+  const [refutation, correction] = feedback.map((text) => text.replace(/\s*Show this run\s*$/, ''));
   const reason = correction!.replace(/^Right answer:\s+/, '');
   expect(await announced()).toBe(`${refutation!.replace(/\s+/g, ' ')} The answer is: ${choices[1]} ${reason}`);
   await press(page, 'End');

@@ -226,7 +226,9 @@ test('a violation is tied to a permanent fault only if there is no other', () =>
 });
 
 test('work that never happens is named, in the outcome and without an earlier run', async () => {
-  expect(explain(fixture('job-lost'))).toMatch(/^The worker never publishes “final”\./);
+  expect(explain(fixture('job-lost'))).toMatch(
+    /^One Job message never arrives at the worker\.\nThe worker never publishes “final”\./,
+  );
   const original = await openBundled('two-channels-linearizable');
   const event = find(original.run.trace, { kind: 'send', type: 'Job' });
   expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toMatch(/^The worker never publishes “final”\./);
