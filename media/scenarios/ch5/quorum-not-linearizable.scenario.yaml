@@ -43,7 +43,7 @@ verdict:
     - { kind: send, type: Value, node: replica-2, nth: 1 }
 controls:
   - { label: Reads write their value back, set: params.writeBack }
-lanes: [alice, replica-1, replica-2, replica-3, bob]
+lanes: [replica-1, bob, replica-2, replica-3, alice]
 labels:
   - { sends: Put, where: { hint: null }, say: "write “{value}”" }
   - { sends: Get, say: read }
