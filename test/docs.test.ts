@@ -6,10 +6,11 @@ import { scenarioSchema } from '../src/scenario/schema/json-schema';
 import { MOVED_SECTIONS } from '../src/cli/manual/moved-sections';
 import { EVENT_KINDS } from '../src/kernel/event';
 import { MODELS } from '../src/models/registry';
+import { isOnPath } from '../src/notes/course/paths';
 import { anchorMaker, headingTitle } from '../src/notes/markdown/anchors';
 import { parseMarkdown } from '../src/notes/markdown/markdown';
 import { FAULT_KINDS } from '../src/scenario/schema/faults';
-import { bundledFiles, root } from './bundled';
+import { bundledFiles, idOf, root } from './bundled';
 import { faultline, file as writeFile, installProgram } from './cli/program';
 
 const pages = ['README.md', ...readdirSync(join(root, 'docs')).map((name) => `docs/${name}`)];
@@ -78,6 +79,15 @@ test('the README has the counts of the scenarios and protocols', () => {
   expect(uncounted).toBeGreaterThan(0);
   expect(uncounted, 'Raise the number of scenarios in README.md').toBeLessThanOrEqual(20);
   expect([...MODELS]).toHaveLength(Number(protocols));
+});
+
+test('docs/protocols.md lists every lesson', () => {
+  const listed = hrefsOf('docs/protocols.md').map(idOf);
+  const lessons = bundledFiles('.scenario.yaml')
+    .map(({ path }) => idOf(path))
+    .filter(isOnPath);
+  expect(lessons).toContain('reply-lost');
+  expect(lessons.filter((id) => !listed.includes(id))).toEqual([]);
 });
 
 test('the docs name each setting once', () => {
