@@ -50,6 +50,12 @@ export const GIT_HEAD = `${FOLDER}/.git/HEAD`;
 /** The web host cannot run Git, which an export in a repository reports. This matches only if that is its one warning. */
 const EXPORTED_WITHOUT_GIT =
   /^Exported page\.html: \d+ pages?\. Could not check the global ignore rules[^.]*\. The \.gitignore files apply\.(?: Included: |$)/;
+/** An edit of a setup hides its stored verdict, which an export reports. */
+const HIDDEN_VERDICT =
+  / Scenario “[^”]+”, line \d+: the verdict is not shown: it was stored for another setup\.[^.]*\./g;
+/** A later fault can prevent the message or the node that an earlier one selects, which an export also reports. */
+const UNUSED_FAULT = / Scenario “[^”]+”, line \d+: this fault (?:matched no message|had no effect).*?\.(?= |$)/g;
+const EXPORTED_WITHOUT_WARNING = /^Exported page\.html: \d+ pages?\.(?: Included: |$)/;
 /** The folders that get copies of the notes files. Each sorts before the originals, or is less nested than some. */
 export const COPY_FOLDERS = [`${FOLDER}/_site`, `${FOLDER}/.backup`, `${FOLDER}/ch8 copy`];
 export const SKIPPED_FOLDERS = [`${FOLDER}/.Trash-1000`, `${FOLDER}/branch`];
@@ -72,6 +78,7 @@ export class Reader {
   author = '';
   lastAuthor = '';
   private count = 0;
+  private hasEditedSetup = false;
 
   constructor(readonly window: FakeWindow) {
     // The reader has already seen the warning about unsigned notes, which shared-files.test.ts covers.
@@ -148,6 +155,7 @@ export class Reader {
     disk.failure = undefined;
     expect(window.logged, 'logged errors').toEqual([]);
     expect(isDone, 'the action has ended').toBe(true);
+    this.hasEditedSetup ||= asked.changes === 'text' || asked.changes === 'kept file';
     this.checkAlerts(asked);
 
     const created = this.scenarios.filter(({ path }) => !files.has(path));
@@ -177,12 +185,19 @@ export class Reader {
   private checkAlerts({ failure, alert }: Asked): void {
     const { alerts, disk, tabs } = this.window;
     const pages = tabs.tabs.flatMap(({ panel }) => (panel?.visible && panel.page ? panel.page : []));
-    const others = alerts.splice(0).filter((text) => !EXPORTED_WITHOUT_GIT.test(text));
+    const others = alerts.splice(0).filter((text) => !this.isExpectedExportWarning(text));
     const shown = [...others, ...pages.flatMap(({ formErrors }) => formErrors.splice(0))];
     const [failed] = disk.failed;
-    if (failed === undefined) return expect(shown, 'alerts').toEqual(alert ? [expect.stringMatching(alert)] : []);
+    if (failed === undefined)
+      return expect(shown, `alerts: ${shown.join()}`).toEqual(alert ? [expect.stringMatching(alert)] : []);
     expect(shown, 'alerts').toEqual([expect.stringContaining(posix.basename(failed))]);
     expect(shown[0]).toMatch(WRITE_REASON[failure!.kind]);
+  }
+
+  private isExpectedExportWarning(text: string): boolean {
+    const withoutFaults = text.replace(UNUSED_FAULT, '');
+    const rest = this.hasEditedSetup ? withoutFaults.replace(HIDDEN_VERDICT, '') : withoutFaults;
+    return EXPORTED_WITHOUT_GIT.test(rest) || (rest !== text && EXPORTED_WITHOUT_WARNING.test(rest));
   }
 
   /** Only the kept file has another run, and that run has all events that had a note. */
