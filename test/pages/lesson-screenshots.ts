@@ -34,6 +34,8 @@ export async function playerScreenshot({ browser }: Stage, stop: LessonStop): Pr
   const page = await browser.newPage({ viewport: SIZE, colorScheme: stop.theme, reducedMotion: 'reduce' });
   onTestFinished(() => page.close());
   await page.goto(exportedPlayerUrl(stop.id));
+  // The player starts asynchronously and measures its texts once, so the font must change at a fixed point.
+  await page.locator('.p-side .column').waitFor();
   await useArimo(page);
   await disableHinting(page);
   return screenshotAt(page, stop, () => page.evaluate(() => new Promise(requestAnimationFrame)));

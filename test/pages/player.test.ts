@@ -113,7 +113,7 @@ test('steps, asks and runs what-ifs with the keyboard', async () => {
   expect(await press(page, 'End', 'ArrowRight')).toBe('#end/1');
   expect(await page.getByRole('main').innerText()).toBe('Bye, club');
   await page.getByRole('link', { name: 'club' }).click();
-  expect(await press(page)).toBe('#club/1');
+  await expect.poll(() => press(page)).toBe('#club/1');
   expect(await press(page, 'Escape')).toBe('#contents');
 });
 

@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { DESIGN_DOCUMENT } from '../../formats/design-document';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
+import { sequenceSettled } from '../sequence-reader';
 
 let stage: Stage;
 let view: View;
@@ -100,8 +101,9 @@ test.each(['actor', 'database', 'boundary', 'control', 'entity'])(
     view = await stage.open({
       mermaid: `@startuml\n${shape} store\nnote over store : idle\nstore -> b\n@enduml`,
       first: true,
-      query: '&story',
+      query: '&story&track-work',
     });
+    await view.page.evaluate(sequenceSettled);
     const parts = ['.heads .figure', '.heads .figure ~ text', '.note'];
     const [figure, name, note] = await Promise.all(
       parts.map((part) => view.page.locator(`fl-sequence-view ${part}`).boundingBox()),

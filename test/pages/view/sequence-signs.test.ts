@@ -6,6 +6,7 @@ import { bundledSide } from '../../host/scenario-pair';
 import { hostedRun, showBundled, showPair } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
+import { sequenceSettled } from '../sequence-reader';
 
 const SMALL = { width: 924, height: 595 };
 const LARGE = { width: 1900, height: 980 };
@@ -176,10 +177,8 @@ async function showSequence(): Promise<void> {
   await drawn();
 }
 
-async function drawn(): Promise<void> {
-  await view.page.evaluate(() => window.whenIdle());
-  await inSequence('.scroller[aria-busy=false] svg').waitFor();
-  await view.nextFrames();
+function drawn(): Promise<void> {
+  return view.page.evaluate(sequenceSettled);
 }
 
 function headsOnScreen(): Promise<{ x: number; colour: string }[]> {
