@@ -28,15 +28,19 @@ export async function takeFirstLessons(workbench: Workbench): Promise<void> {
     .getByRole('treeitem', { name: /^Chapter 8/ })
     .first()
     .waitFor();
+  await failure.locator('.split.narrow').waitFor();
   await readToEnding(failure);
   await toggleKey(failure, REPLY_LOST.withKey);
   await failure.getByRole('button', { name: 'Enlarge the editor' }).click();
+  // The button changes after the last of the layout commands, which move the editor and the focus.
+  await failure.getByRole('button', { name: 'Restore the layout' }).waitFor();
   await chat.waitFor({ state: 'hidden' });
   await failure.locator('.split:not(.narrow)').waitFor();
   await failure.getByRole('button', { name: 'Next lesson' }).click();
 
   const remedy = await workbench.webview(inFile('/reply-lost-with-key.', FIRST_VISIT));
   await remedy.getByRole('button', { name: 'Restore the layout' }).click();
+  await remedy.getByRole('button', { name: 'Enlarge the editor' }).waitFor();
   await remedy.locator('.split.narrow').waitFor();
   await readToEnding(remedy);
   await toggleKey(remedy, REPLY_LOST.events);
