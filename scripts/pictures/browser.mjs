@@ -1,4 +1,4 @@
-// Opens the browser page in which a picture is taken. Pictures use the system font. The committed ones have Roboto and
+// Opens the browser page in which a picture is taken. Pictures use the system font. The shots are sized for Roboto and
 // Liberation Mono; on Linux, set FONTCONFIG_FILE to a configuration that maps `system-ui` and `sans` to Roboto.
 import { chromium } from 'playwright-core';
 import { chromiumArgs, ensureChromium } from '../vscode/ensure-chromium.mjs';
