@@ -931,6 +931,20 @@ scenarios:
             expect: [{ violated: no-edit-lost }]
         - text: A version vector for each note.
           reason: Version vectors show that the notes conflict, but not which field each device changed.
+          run:
+            label: Only detect the conflict
+            change:
+              params: { merge: keep-both }
+            verdict:
+              at: { kind: state, node: server, set: { conflicts: [trip] } }
+              text: The server detects that the edits are concurrent, so it keeps both versions. No edit is lost, but the user must merge them.
+              result: both versions are kept
+              highlight:
+                phrase: the edits are concurrent
+                events:
+                  - { kind: deliver, type: Push, from: phone }
+                  - { kind: deliver, type: Push, from: laptop, nth: 2 }
+            expect: [{ holds: no-edit-lost }]
         - text: The note before the edits.
           right: true
           reason: A comparison with it shows which field each device changed. This is a three-way merge.
@@ -1055,7 +1069,7 @@ scenarios:
         expect: [{ violated: fresh-read }]
       - when: { Write quorum w: 1, Read quorum r: 2 }
         verdict:
-          text: w + r = 3 is not more than n = 3. The two quorums share no replica, so bob misses alice’s acknowledged write.
+          text: w + r = 3 is not more than n = 3. The two quorums share no replica, so bob misses the acknowledged write. His read takes 40 ms.
           result: bob misses the write
           highlight:
             phrase: The two quorums share no replica
@@ -1076,7 +1090,7 @@ scenarios:
         expect: [{ event: { kind: return, node: bob, result: pasta } }]
       - when: { Write quorum w: 2, Read quorum r: 1 }
         verdict:
-          text: w + r = 3 is not more than n = 3. The two quorums share no replica, so bob misses alice’s acknowledged write.
+          text: w + r = 3 is not more than n = 3. The two quorums share no replica, so bob misses the acknowledged write. alice waits 110 ms.
           result: bob misses the write
           highlight:
             phrase: The two quorums share no replica

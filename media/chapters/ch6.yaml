@@ -183,7 +183,7 @@ scenarios:
     outcomes:
       - when: { Hash partitioning: on }
         verdict:
-          text: The hash spreads consecutive keys over the shards, so no shard is a hot spot.
+          text: The hash spreads consecutive keys over the shards, so no shard is a hot spot. The slowest write takes 40 ms instead of 94 ms.
           result: no write waits
           at: { kind: deliver, type: Put, nth: 4 }
           highlight:
@@ -223,7 +223,7 @@ scenarios:
     outcomes:
       - when: { Hash partitioning: off }
         verdict:
-          text: Consecutive keys are in the same range, so all writes queue at one shard.
+          text: Consecutive keys are in the same range, so all writes queue at shard-2. The slowest write takes 94 ms instead of 40 ms.
           result: shard-2 is a hot spot
           highlight:
             phrase: Consecutive keys are in the same range
@@ -327,7 +327,7 @@ scenarios:
     outcomes:
       - when: { Number of salt values: 1 }
         verdict:
-          text: With one salt value, all writes still have the same key, so they queue at one shard.
+          text: With one salt value, all writes still have the same key, so they queue at one shard. The slowest write takes 94 ms.
           result: all writes queue at one shard
           highlight:
             phrase: all writes still have the same key
@@ -340,7 +340,7 @@ scenarios:
         expect: [{ violated: no-hot-shard }, { event: { kind: deliver, type: Put, node: shard-1, count: 4 } }]
       - when: { Number of salt values: 2 }
         verdict:
-          text: The salt turns “concert” into two keys, which hash to two shards here. A read must now fetch both keys.
+          text: The salt makes two keys, here on two shards, so a read fetches both. Writes take up to 56 ms (94 ms without a salt).
           result: two shards share the writes
           at: { kind: deliver, type: Put, nth: 4 }
           highlight:
@@ -353,7 +353,7 @@ scenarios:
           - { event: { kind: deliver, type: Put, node: shard-4 } }
       - when: { Number of salt values: 3 }
         verdict:
-          text: The salt turns “concert” into three keys, which hash to three shards here. A read must now fetch all three keys.
+          text: The salt makes three keys, here on three shards, so a read fetches all three. Writes take up to 54 ms (94 ms without a salt).
           result: three shards share the writes
           at: { kind: deliver, type: Put, nth: 4 }
           highlight:
@@ -370,7 +370,7 @@ scenarios:
           - { event: { kind: deliver, type: Put, node: shard-4 } }
       - when: { Number of salt values: 4 }
         verdict:
-          text: The salt turns “concert” into four keys, which hash to four shards here. A read must now fetch all four keys.
+          text: The salt makes four keys, here on four shards, so a read fetches all four. Writes take up to 40 ms (94 ms without a salt).
           result: four shards share the writes
           at: { kind: deliver, type: Put, nth: 4 }
           highlight:
@@ -599,7 +599,7 @@ scenarios:
     outcomes:
       - when: { MOVED redirect: on }
         verdict:
-          text: node-1 redirects alice to the owner, node-2, so she gets the correct total, 15. The redirect adds one round trip.
+          text: node-1 redirects alice to the owner, node-2, so she gets the correct total, 15. Her request takes 40 ms instead of 20 ms.
           result: "the correct total: 15"
           at: { kind: return, node: alice }
           highlight:

@@ -299,7 +299,7 @@ scenarios:
       - when: { Double collect: on }
         verdict:
           at: { kind: return, node: bob }
-          text: bob needs three rounds. The first mixes old and new balances, but the second and third are equal, so he returns 150.
+          text: bob’s first round mixes old and new balances, but the second and third are equal. He gets 150, after 350 ms instead of 150 ms.
           result: 70 + 80 = 150
           highlight:
             phrase: the second and third are equal
@@ -667,7 +667,7 @@ scenarios:
       - when: { Snapshot isolation: on }
         verdict:
           at: { kind: deliver, type: Aborted }
-          text: alice commits a change to “likes” after bob’s snapshot, so the database aborts his transaction. He must retry.
+          text: alice commits a change to “likes” after bob’s snapshot, so the database aborts bob. No update is lost, but he must retry.
           result: bob must retry
           highlight:
             phrase: alice commits a change to “likes”

@@ -26,8 +26,9 @@ scenarios:
             expect: [{ violated: charged-at-most-once }]
         - text: The shop looks up each order number.
           right: true
-          reason: Only the shop knows that it has charged her. But this shop doesn’t check the number.
+          reason: Only the shop knows that it has charged her. But it doesn’t use the number as a key.
           run:
+            label: The order number as a key
             controls: { Idempotency key: on }
             expect:
               - { holds: charged-at-most-once }

@@ -36,7 +36,7 @@ scenarios:
               params: { readFrom: leader }
             verdict:
               at: { kind: return, node: dave }
-              text: bob and dave both read from the leader, so the lag of follower-1 doesn’t matter.
+              text: bob and dave both read from the leader, so the history is linearizable despite the lag of follower-1.
               result: dave also reads “B7”
               highlight:
                 phrase: bob and dave both read from the leader
@@ -50,7 +50,7 @@ scenarios:
       - when: { Replication lag of follower-1: 10ms..80ms }
         verdict:
           at: { kind: return, node: dave }
-          text: “B7” reaches follower-1 before dave’s read, so he gets the same value as bob this time.
+          text: “B7” reaches follower-1 before dave’s read, so he gets the same value as bob. The history is linearizable this time.
           result: dave also reads “B7”
           highlight:
             phrase: “B7” reaches follower-1 before dave’s read
@@ -112,7 +112,7 @@ scenarios:
       - when: { Replication delay of “C2”: 10ms..70ms }
         verdict:
           at: { kind: return, node: carol, nth: 3 }
-          text: “C2” reaches the follower before carol’s last read, so one order explains all results this time.
+          text: “C2” reaches the follower before carol’s last read, so one order explains all results. The history is linearizable this time.
           result: carol also reads “C2”
           highlight:
             phrase: “C2” reaches the follower before carol’s last read

@@ -43,7 +43,7 @@ export interface Doubts {
 
 /** The result of a short search for the `goal` of the doubts. */
 export interface Recurrence {
-  /** When the violation recurs: `if every Repair is delayed by 2 s`. Undefined if it does not, which is no proof. */
+  /** When the violation recurs, as the words after “recurs”. Undefined if it does not, which is no proof. */
   readonly condition: string | undefined;
 }
 
@@ -100,7 +100,12 @@ function* searchRecurrence({ scenario, trace }: Lab, goal: Goal): Generator<void
   const failure = yield* checkLuck(scenario, [goal], Math.min(MAX_SCHEDULES, SEARCH_EVENTS / trace.length));
   if (failure?.goal === undefined) return undefined;
   const { faults } = failure;
-  return faults.length === 0 ? 'with one fault fewer' : `if ${faults.map(searchFaultText).join(', and ')}`;
+  return faults.length === 0 ? 'with one fault fewer' : exampleCondition(faults.map(searchFaultText));
+}
+
+/** The duration of a fault is not minimized, so it must not read as a threshold. */
+function exampleCondition(faults: readonly string[]): string {
+  return `if, for example, ${faults.join(', and ')}`;
 }
 
 /** Background work, such as read repair, may only win a race. It sends several messages, so one fault can't show that. */
@@ -114,7 +119,7 @@ function* delayMessages(lab: Lab, goal: Goal, types: readonly string[]): Generat
     const world = { ...scenario.world, faults: [...scenario.world.faults, fault] };
     const trial = yield* lab.run(world);
     if (trial !== undefined && violationsIn({ scenario, trace: trial.trace }).some(({ id }) => id === goal.id))
-      return `if ${faultText(fault)}`;
+      return exampleCondition([faultText(fault)]);
   }
   return undefined;
 }

@@ -58,6 +58,9 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
       !isChosen(world, each),
   );
   if (!lab.affords(choices.length)) return NOT_CHECKED;
+  // A remedy for a lost write may store it as a conflicting version, which a read does not return.
+  const isLostWrite = world.model.invariants.some(({ id, isDurability }) => id === violation.id && isDurability);
+  const mustChangeResult = isOwnFailure && !isLostWrite;
   const changes: DesignChange[] = [];
   const rejections: string[] = [];
   for (const choice of yield* forSameCauses(lab, violation, choices)) {
@@ -66,7 +69,7 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
     const changed = withParams(world, params);
     const trial = hasParams({ params }) ? yield* lab.run(changed) : undefined;
     if (hasParams({ params }) && verdictOf(trial, violation) !== 'holds') continue;
-    if (isOwnFailure && trial !== undefined && keepsResult(lab, trial.trace)) continue;
+    if (mustChangeResult && trial !== undefined && keepsResult(lab, trial.trace)) continue;
     const run = trial && { scenario: { ...lab.scenario, world: changed }, trace: trial.trace };
     if (run !== undefined && !isOwnFailure && stopsBeforeFault(run, lab)) continue;
     const undone = run && (yield* undoneWork(run, lab));

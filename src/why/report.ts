@@ -104,18 +104,25 @@ export function reportFrom(found: Experiments, trace: Trace, steps: Steps): WhyR
 
 /** Starts with `verdict`, and omits the lines that only repeat a part of it. */
 export function whyLines(report: WhyReport, steps: Steps, verdict?: string): string[] {
-  const lines = reportLines(report, steps);
+  const lines = reportLines(report, steps, verdict);
   return verdict === undefined
     ? lines
     : [verdict, ...lines.filter((line) => !line.endsWith('.') || !verdict.includes(line))];
 }
 
-function reportLines(report: WhyReport, steps: Steps): string[] {
+/** Omits the violation of a longer run if the verdict states it. */
+function outcomeLines(outcome: ObservedOutcome, verdict: string | undefined): string[] {
+  const { safety } = outcome;
+  const isStated = safety.kind === 'later' && verdict?.includes(safety.text) === true;
+  return isStated ? effectLines({ ...outcome, later: undefined }) : [stateOutcome(outcome).text];
+}
+
+function reportLines(report: WhyReport, steps: Steps, verdict: string | undefined): string[] {
   const { outcome } = report;
   const [effects, assumptions] = outcome ? [effectLines(outcome), outcome.assumptions] : [[], []];
   if (report.violation === undefined) {
     const { failure, caveats = [], recoveries = [], safeguards } = report;
-    const stated = outcome && recoveries.length === 0 ? [stateOutcome(outcome).text] : [...recoveries, ...effects];
+    const stated = outcome && recoveries.length === 0 ? outcomeLines(outcome, verdict) : [...recoveries, ...effects];
     return [
       ...(failure === undefined ? [] : [failure]),
       ...caveats,

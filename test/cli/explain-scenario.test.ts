@@ -18,6 +18,12 @@ it('prints the steps, the violation, its cause and its remedy as JSON', async ()
   expect(JSON.parse((await run('--json', '--set', 'idempotencyKey=true')).out)).not.toHaveProperty('violation');
 });
 
+it('states the failure of a longer run once, and does not call the run lucky', async () => {
+  const { out } = await run('--set', 'timeout=10s');
+  expect(out.match(/charged twice/g)).toHaveLength(1);
+  expect(out).not.toContain('may still fail');
+});
+
 it('explains one step with its note and the states', async () => {
   const { out } = await run('--step', '5');
   expect(out).toMatch(/^5\. 100 ms: alice times out/);

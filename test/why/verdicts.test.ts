@@ -77,6 +77,8 @@ const CASES: readonly (readonly [id: string, change: Change, kind: string, text:
     /times out\..* never rolls .* still fails/,
   ],
   ['replication-semi-synchronous', lose({ type: 'Ok' }), 'neutral', /times out\..* No acknowledged write is lost\.$/],
+  ['offline-edit-lost', set('merge', 'keep-both'), 'remedy', /keeps both versions\. No edit is lost/],
+  ['primary-steps-down', set('trust', 'majority'), 'remedy', /Each request takes one more round trip/],
   ['reply-lost', set('idempotencyKey', true), 'remedy', /^The shop recognizes the idempotency key/],
   ['two-centres-siblings', lose({ type: 'Update', node: 'west' }), 'remedy', /The run ends before east asks west/],
 ];

@@ -118,7 +118,8 @@ export function warningsOf(
   if (judgement.grade === 'violation') return [];
   const hasOtherWords = written !== undefined || judgement.hasHarm || differenceText(outcome) !== undefined;
   const unproven = written?.isComplete === true ? undefined : unprovenText(outcome);
-  const luck = luckText(outcome, judgement, baseline);
+  const statesLaterFailure = written === undefined && judgement.upcoming !== undefined;
+  const luck = statesLaterFailure ? undefined : luckText(outcome, judgement, baseline);
   return [
     hasOtherWords ? undefined : outcome.instead,
     safety.kind === 'undecided' && failures.length === 0 ? 'The consistency check has no result' : undefined,

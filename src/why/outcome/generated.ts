@@ -12,6 +12,7 @@ import { differencesOf, isTime } from './clients';
 import type { Impact } from './impact';
 import { losesWrite, ruleRecovery } from './judge';
 import type { JudgedViolation, Judgement } from './judge';
+import { protectionIn } from './protection';
 import { changedResults, clientResult, durationResult, remainingError, unchangedResult } from './results';
 import type { Result } from './results';
 import type { ObservedRun } from './safety';
@@ -142,8 +143,10 @@ function resultWording(facts: Facts): Wording {
     held && losesOnlyAcknowledgement(impact) ? { text: 'each other operation has the same result' } : undefined;
   const failoverTime = impact.nodes?.kind === 'leader' ? time : undefined;
   if (change !== undefined) return lead('so', change, ...others, rest, error, held, failoverTime ?? remedyCost(facts));
-  if (held !== undefined && cause === undefined)
-    return lead('so', { text: `In this run, ${held.text}`, label: held.text }, error, time ?? remedyCost(facts));
+  if (held !== undefined && cause === undefined) {
+    const cost = time ?? remedyCost(facts) ?? declaredCost(facts);
+    return lead('so', { text: `In this run, ${held.text}`, label: held.text }, error, cost);
+  }
   if (time !== undefined) return lead('so', time, error, held);
   if (held !== undefined && judgement.effect?.hidesViolation === true) return lead('and this time', held);
   if (error !== undefined && judgement.grade !== 'protected') return lead('and', error, held);
@@ -186,6 +189,15 @@ export function remedyCost(facts: Facts): Result | undefined {
   return nodes?.kind === 'same-but-latency' && nodes.afterUs > nodes.beforeUs
     ? durationResult(facts.impact)
     : undefined;
+}
+
+/** A run without operations has no latency to measure, so the model's words state the cost of an added protection. */
+function declaredCost({ run, baseline, impact }: Facts): Result | undefined {
+  if (impact.after.operations.length > 0) return undefined;
+  const protection = protectionIn(run, baseline.rule);
+  if (protection === baseline.protection) return undefined;
+  const text = run.scenario.world.model.designChoices?.find(({ name }) => name === protection)?.cost;
+  return text === undefined ? undefined : { text };
 }
 
 /** A check that has had nothing to check is no result. */
