@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { CHAPTERS, chaptersOf, numberedName } from '../../src/notes/course/chapters';
+import { CHAPTERS, chapterName, chaptersOf, numberedName } from '../../src/notes/course/chapters';
 import type { GalleryNote, GalleryScenario } from '../../src/notes/course/gallery';
 
 describe('chapter tree', () => {
@@ -21,7 +21,12 @@ describe('chapter tree', () => {
       notes: [note('ch1-4/a', [])],
     });
     expect(chapters.map(({ id }) => id)).toEqual(['ch1-4', 'ch5', 'ch8', 'ch10']);
-    expect(chapters.map(({ title }) => title)).toEqual(['Chapters 1–4', 'Chapter 5', 'Chapter 8', 'ch10']);
+    expect(chapters.map(({ id }) => chapterName(id, 'first')[0])).toEqual([
+      'Chapters 1–4',
+      'Chapter 5',
+      'Chapter 8',
+      'ch10',
+    ]);
   });
 
   test('lists each scenario once, under the first page that links to it, in link order', () => {

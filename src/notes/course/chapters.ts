@@ -7,8 +7,6 @@ import type { Gallery, GalleryNote, GalleryScenario } from './gallery';
 
 export interface Chapter {
   readonly id: string;
-  readonly title: string;
-  readonly topic: string;
   readonly pages: readonly Page[];
   /** Scenarios of this chapter that none of its notes references. */
   readonly rest: readonly GalleryScenario[];
@@ -80,8 +78,7 @@ function chapter(id: string, all: readonly GalleryScenario[], notes: readonly Ga
       return { note, scenarios };
     });
   const rest = all.filter((scenario) => scenario.chapter === id && !listed.has(scenario));
-  const [title, topic] = chapterName(id, 'first');
-  return { id, title, topic, pages, rest };
+  return { id, pages, rest };
 }
 
 /** Returns the row number that a note's first scenario covers (U4 → 4). Notes without one sort last. */
