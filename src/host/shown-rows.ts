@@ -1,5 +1,6 @@
 /** Records what VS Code has read of a tree, and finds the changes. A full refresh costs more than opening an editor. */
 import type { TreeItem } from 'vscode';
+import { haveSameItems } from '../base/structures/collections';
 
 export interface TreeContent<T> {
   /** The parent of the roots is undefined. An unchanged child must be the same object. */
@@ -37,10 +38,6 @@ export function trackShownRows<T>(content: TreeContent<T>): ShownRows<T> {
     appearances.set(item, appearanceOf(row));
     return row;
   }
-}
-
-function haveSameItems<T>(one: readonly T[], other: readonly T[]): boolean {
-  return one.length === other.length && one.every((item, k) => item === other[k]);
 }
 
 function appearanceOf(row: TreeItem): string {

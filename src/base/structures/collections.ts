@@ -15,3 +15,8 @@ export function addTo<K, V>(lists: Map<K, V[]>, key: K, item: V): void {
   if (list === undefined) lists.set(key, [item]);
   else list.push(item);
 }
+
+/** Returns true if two lists have identical items in the same order. */
+export function haveSameItems<T>(a: readonly T[], b: readonly T[]): boolean {
+  return a.length === b.length && a.every((item, k) => item === b[k]);
+}

@@ -1,4 +1,5 @@
 /** Builds the trace of an execution or of a whole diagram. From that trace, the file's other traces are built on demand. */
+import { haveSameItems } from '../../base/structures/collections';
 import { runToEnd } from '../../base/job';
 import { attachAuthoredLines } from '../../trace/authored';
 import { attachDiagramOrigin } from '../../trace/authored-diagram';
@@ -13,7 +14,6 @@ import { placeBlockNotes } from './block-notes';
 import type { Branch } from './blocks';
 import { SLICE, checkStatements } from './diagram';
 import type { Declarations, Diagram, Grammar, Offer } from './diagram';
-import { areSameBranches } from './executions';
 import type { Execution, Step } from './executions';
 import { createSequenceBuilder } from './sequence';
 import type { Interpreter } from './sequence';
@@ -154,7 +154,7 @@ function* eventsOf(
 /** Returns the number of the execution that takes an optional branch, and has the same superset as `execution`. */
 function numberTaking(branch: Branch, { reached }: Execution, offers: readonly Offer[]): number | undefined {
   const index = offers.findIndex(
-    ({ execution: other }) => other.taken.includes(branch) && areSameBranches(other.reached, reached),
+    ({ execution: other }) => other.taken.includes(branch) && haveSameItems(other.reached, reached),
   );
   return index < 0 ? undefined : index + 1;
 }

@@ -5,6 +5,7 @@
  *     alt votes yes … else votes no … end        1. votes yes; commit
  *     alt commit … else abort … end              2. votes no; abort
  */
+import { haveSameItems } from '../../base/structures/collections';
 import { conditionOf, isBlock, isParallel, keywordOf, roleOf } from './blocks';
 import type { Block, Branch, Item } from './blocks';
 import { looksLikeExit } from './exits';
@@ -118,11 +119,7 @@ export function* executionsOf(items: readonly Item[]): Generator<Execution> {
 
 /** `reached` must be equal too, because a link is redirected only between executions with the same superset. */
 function isSameRoute(a: Route, b: Route): boolean {
-  return areSameBranches(a.taken, b.taken) && areSameBranches(a.reached, b.reached);
-}
-
-export function areSameBranches(a: readonly Branch[], b: readonly Branch[]): boolean {
-  return a.length === b.length && a.every((branch, k) => branch === b[k]);
+  return haveSameItems(a.taken, b.taken) && haveSameItems(a.reached, b.reached);
 }
 
 function isOptional({ block, branch }: Choice): boolean {

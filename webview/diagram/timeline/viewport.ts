@@ -1,4 +1,5 @@
 /** The scale, the lane layout and the scroll position of a timeline. It keeps them across zooming and reloading. */
+import { haveSameItems } from '../../../src/base/structures/collections';
 import { AXIS_PX, boxesBetween, layOutLanes } from '../../../src/diagram/timeline/lane-layout';
 import type { LaneLayout } from '../../../src/diagram/timeline/lane-layout';
 import type { TimeRange } from '../../../src/diagram/timeline/idle-time';
@@ -47,7 +48,7 @@ export function createTimelineViewport(store: Store, camera: Camera): TimelineVi
     const isCompressed = timeAxisOf(store).spacing === 'compressed';
     const { widthPx, heightPx } = camera;
     const next = [timeline, isCompressed, widthPx, heightPx, zoom, store.visible.lanes];
-    if (layout !== undefined && isSame(next, inputs)) return layout;
+    if (layout !== undefined && haveSameItems(next, inputs)) return layout;
     inputs = next;
     const scale = timeScaleOf(timeline, isCompressed, widthPx, zoom);
     layout = { timeline, scale, lanes: layOutLanes(timeline, store.visible.lanes, heightPx, scale.zoom) };
@@ -60,7 +61,7 @@ export function createTimelineViewport(store: Store, camera: Camera): TimelineVi
   /** The story decides, so that showing the inner spans does not change the time axis. */
   function chooseSpacing(timeline: Timeline): void {
     const next = [timeline, camera.widthPx];
-    if (isSame(next, measured) || (timeline.everything && layout?.timeline.explanation === timeline.explanation))
+    if (haveSameItems(next, measured) || (timeline.everything && layout?.timeline.explanation === timeline.explanation))
       return;
     measured = next;
     const compressed = opensCompressed(timeline, camera.widthPx);
@@ -113,8 +114,4 @@ export function createTimelineViewport(store: Store, camera: Camera): TimelineVi
   function persist(change: Partial<TimelineView>): void {
     store.persistView({ timeline: { ...store.view.timeline, ...change } });
   }
-}
-
-function isSame(a: readonly unknown[], b: readonly unknown[]): boolean {
-  return a.length === b.length && a.every((each, k) => each === b[k]);
 }

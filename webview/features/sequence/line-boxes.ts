@@ -1,6 +1,7 @@
 /** The extents of the messages and the notes. They are computed once, so that a step does not search the SVG. */
 import { BADGE } from '../../../src/diagram/frame/glyphs';
-import { boxAt, centreX, centreY, intersects } from './layout/metrics';
+import { overlap } from '../../../src/diagram/layout/occupied';
+import { boxAt, centreX, centreY } from './layout/metrics';
 import type { Box } from './layout/metrics';
 import { glyphAt } from './svg-elements';
 
@@ -38,7 +39,7 @@ export function noteBadge(svg: SVGSVGElement, lines: readonly LineBox[], line: n
       [box.right + BADGE_PX, box.left - BADGE_PX].map((x) => boxAt(x, centreY(box) - BADGE_PX / 2, BADGE_PX, BADGE_PX)),
     )
     .filter(({ left, right }) => left >= minX && right <= minX + width);
-  const isFree = (box: Box): boolean => !lines.some(({ parts }) => parts.some((part) => intersects(part, box)));
+  const isFree = (box: Box): boolean => !lines.some(({ parts }) => parts.some((part) => overlap(part, box)));
   const place = candidates.find(isFree) ?? candidates[0] ?? { ...own, left: own.right - BADGE_PX };
   const badge = glyphAt('badge', BADGE, centreX(place), centreY(place));
   badge.dataset['line'] = String(line);

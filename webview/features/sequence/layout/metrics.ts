@@ -81,7 +81,3 @@ export function unionOf(boxes: readonly Box[]): Box {
     bottom: Math.max(a.bottom, b.bottom),
   }));
 }
-
-export function intersects(a: Box, b: Box): boolean {
-  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-}
