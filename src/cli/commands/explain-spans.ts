@@ -8,7 +8,9 @@ import type { SpanFile, SpanReadOptions } from '../../formats/spans/read';
 import { focusOn } from '../../trace/span-report/focus';
 import { reportLines, treeReportLines } from '../../trace/span-report/report';
 import type { Span } from '../../spans/span';
+import { listText } from '../../trace/labels/wording';
 import type { Args, Option } from '../args';
+import { isJoinedInput } from '../input';
 import { EXIT, inputError, printDiagnostic } from '../io';
 import type { ExitStatus, Io } from '../io';
 import { pagedLines } from '../paged';
@@ -34,15 +36,16 @@ export async function explainSpans(input: ExplainInput, args: Args, io: Io): Pro
   if (excluded !== undefined) return inputError(io, `--tree cannot be used with --${excluded}`);
   const file = spansOf(input, io);
   if (file === undefined) return EXIT.wrongInput;
+  const inputName = listText(args.files);
   const id = args.value('trace');
   const spanId = args.value('span')?.toLowerCase();
   const hasSpan = ({ id: each }: Span): boolean => each === spanId;
   const first = (spanId && file.traces.find((trace) => trace.spans.some(hasSpan))) || file.traces[0]!;
   const spans = id === undefined ? first.spans : findTrace(file, id);
   if (spans === undefined)
-    return inputError(io, `there is no trace "${id}" in ${args.files[0]}; --json lists the IDs under "traces"`);
+    return inputError(io, `there is no trace "${id}" in ${inputName}; --json lists the IDs under "traces"`);
   if (spanId !== undefined && !spans.some(hasSpan))
-    return inputError(io, `there is no span "${spanId}" in ${args.files[0]}`);
+    return inputError(io, `there is no span "${spanId}" in ${inputName}`);
   if (spanId !== undefined && args.has('against'))
     return inputError(io, '--against compares whole traces, and cannot be used with --span');
   const against = args.value('against');
@@ -66,8 +69,10 @@ export async function explainSpans(input: ExplainInput, args: Args, io: Io): Pro
   await io.out(
     pagedLines(args.has('tree') ? treeReportLines(explanation, args.has('all')) : reportLines(explanation), args),
   );
-  if ((id ?? spanId) === undefined && file.traces.length > 1)
-    printDiagnostic(io, `${args.files[0]}: note: The file has ${file.traces.length} traces; --trace selects another.`);
+  if ((id ?? spanId) === undefined && file.traces.length > 1) {
+    const subject = isJoinedInput(args.files) ? 'The files have' : 'The file has';
+    printDiagnostic(io, `${inputName}: note: ${subject} ${file.traces.length} traces; --trace selects another.`);
+  }
   return EXIT.ok;
 }
 
