@@ -1,9 +1,12 @@
 /** Finds the scenario that the user means by a file of code, or by its folder. */
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { FolderError, logsIn } from '../formats/files/folder';
 import { isCodePath } from '../scenario/parse/extend';
 import { listText } from '../trace/labels/wording';
-import { findInput, isFolder } from './input';
+import type { Args } from './args';
+import { isFileError } from './file-error';
+import { LOCAL_FILES, findInput, isFolder } from './input';
 import type { InputLookup } from './input';
 import { namesIn } from './list-folder';
 import { joinPath } from './paths';
@@ -20,6 +23,20 @@ export function findScenario(name: string): InputLookup {
   return {
     message: `${name} is code, and has no ${basename(scenario)} beside it${choiceText(scenariosIn(dirname(name)))}`,
   };
+}
+
+/** Returns whether the input is a folder with scenarios. A folder that also has logs is a recording. */
+export async function namesScenarioFolder({ files }: Args): Promise<boolean> {
+  if (files.length !== 1 || !isFolder(files[0]!)) return false;
+  try {
+    await logsIn(files, LOCAL_FILES);
+    return false;
+  } catch (error) {
+    if (error instanceof FolderError) return scenariosIn(files[0]!).length > 0;
+    // Reading the folder reports the cause.
+    if (isFileError(error)) return false;
+    throw error;
+  }
 }
 
 /** Counterexamples and saved tests share the folder, but only the main scenario has the name of its code. */

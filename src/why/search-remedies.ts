@@ -27,7 +27,8 @@ const COVERAGE_TEXTS: { readonly [C in Coverage]: string } = {
   complete: 'holds in the scenario’s whole search.',
   limited: 'holds in the scenario’s whole search, but some activity lies outside its limits.',
   unfinished: 'holds in this run. The scenario’s search is unfinished, so a failure is still possible.',
-  inconclusive: 'holds in this run, but the search is too long to check this change here.',
+  inconclusive:
+    'holds in this run, but the search is too long to check this change here. Make the change, and search again.',
   short: 'holds in a short search with the kinds of fault of this run. That is no proof.',
 };
 

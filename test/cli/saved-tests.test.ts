@@ -51,6 +51,7 @@ describe('a saved test', { tags: 'slow' }, () => {
     const { name } = await savedTest('limit');
     const { out } = await withFastClock(() => faultline('explain', name));
     expect(out).toContain('With uniqueKey: true, once holds in this run, but the search is too long');
+    expect(out).toContain('Make the change, and search again.');
     expect(out).not.toContain('What prevents it');
   });
 
@@ -73,6 +74,31 @@ describe('a saved test', { tags: 'slow' }, () => {
     expect(out.match(/^(Why|What prevents it|Steps)$/gm)).toEqual(['Why', 'What prevents it', 'Steps']);
     const wrong = await faultline('test', file(name, `${text}  faults: [{ crash: { node: bnak, at: 1s } }]\n`));
     expect(wrong).toMatchObject({ status: 2, out: expect.stringMatching(`:${text.split('\n').length}:.*bnak`) });
+  });
+});
+
+describe('a bug that needs no fault', { tags: 'slow' }, () => {
+  function writeFlow(folder: string): void {
+    file(`${folder}/p.ts`, PAYOUT_CODE.replace('await this.one(Bank).pay();', '$& $&'));
+    file(`${folder}/p.scenario.yaml`, PAYOUT_SCENARIO);
+  }
+
+  test('gets a saved test, which rejects a partial fix', async () => {
+    writeFlow('plain');
+    const name = 'plain/p-once.scenario.yaml';
+    expect((await faultline('explore', 'plain')).out).not.toContain('Written');
+    expect((await faultline('explore', 'plain', '--as-test')).out).toContain(`Written: ${name}`);
+    expect(await faultline('test', name)).toMatchObject({ status: 1, out: expect.stringContaining('it is violated') });
+    file('plain/p.ts', PAYOUT_CODE);
+    expect(await faultline('test', name)).toMatchObject({ status: 1, out: expect.stringContaining('by 1 fault') });
+    expect((await faultline('test', name, '--set', 'uniqueKey=true', '--require-complete')).status).toBe(0);
+  });
+
+  test('is explained by the name of its folder, unless the folder has logs', async () => {
+    writeFlow('named');
+    expect((await faultline('explain', 'named')).out).toContain('violates once');
+    file('named/n1.log', 'started\n');
+    expect((await faultline('explain', 'named')).out).not.toContain('violates once');
   });
 });
 

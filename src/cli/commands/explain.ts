@@ -7,6 +7,7 @@ import { EXIT, inputError } from '../io';
 import { PATTERNS_OPTION } from '../log-patterns';
 import { ALL_OPTION } from '../paged';
 import { SCENARIO_OPTIONS, SCENARIO_USAGE } from '../read-scenarios';
+import { namesScenarioFolder } from '../scenario-beside';
 import { explainLogs } from './explain-logs';
 import { STEP_OPTION, explainScenario } from './explain-scenario';
 import { SPAN_OPTIONS, explainSpans, readExplainInput } from './explain-spans';
@@ -24,7 +25,7 @@ export const explain: Command = {
   options: [...SCENARIO_OPTIONS, STEP_OPTION, ...SPAN_OPTIONS, PATTERNS_OPTION, ALL_OPTION, JSON_OPTION],
   files: { min: 1, max: Infinity, what: 'FILE' },
   async run(args, io) {
-    const isScenario = namesScenario(args);
+    const isScenario = namesScenario(args) || (await namesScenarioFolder(args));
     const misplaced = (isScenario ? SPAN_OPTIONS : [STEP_OPTION]).find(({ name }) => args.has(name));
     if (misplaced !== undefined && (isScenario || 'path' in findInput(args.files[0]!)))
       return inputError(io, `--${misplaced.name} is for ${isScenario ? 'recorded traces' : 'scenarios'} only`);

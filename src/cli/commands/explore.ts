@@ -204,8 +204,10 @@ async function exploreFaults(
     ...shrunk.error,
     location: { ...shrunk.error.location, file: pathFromWorkingDirectory(source, shrunk.error.location.file) },
   };
+  // The scenario itself shows a failure of its own run, but only a saved test repeats the search after the fix.
+  const needsFile = faultSentences(shrunk).length > 0 || args.has('as-test');
   const output =
-    found.goal === undefined || faultSentences(shrunk).length === 0
+    found.goal === undefined || !needsFile
       ? {}
       : await writeCounterexample(source, shrunk, found.goal, { withoutFaults, ...limits }, args);
   const { written } = output;
