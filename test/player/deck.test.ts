@@ -260,7 +260,7 @@ describe('Markdown', () => {
       '<p><img alt="own" src="data:image/png;base64,UE5H"> <span class="p-missing">Image: far</span></p>',
     );
     expect(warnings).toEqual(['The image https://example.com/x.png of a.md is omitted: it is not a local file.']);
-    expect(deck.pages[1]!.run!.notes).toEqual([]);
+    expect(deck.pages[1]!.run!.notes.map(({ html }) => html)).toEqual(['<p>Plain</p>']);
     expect(openRun(deck.pages[2]!.run!, PHONE_PX).captionOf(0)).toBe('alice sends “Ping” to bob.');
   });
 

@@ -164,6 +164,35 @@ describe('a diagram', () => {
   });
 });
 
+describe('the title of a diagram', () => {
+  const textsOf = async (markdown: string) =>
+    (await pagesOf(markdown)).flatMap(({ title, run }) => [title, ...run!.notes.map(({ html }) => html)]);
+
+  test.each([
+    PICTURE,
+    '```faultline\nscenario: p.scenario.yaml\ncaption: Plain\n```',
+    '```mermaid\nsequenceDiagram\ntitle Plain\nA->>B: get\n```',
+    '```plantuml\n@startuml\ntitle Plain\nA -> B: get\n@enduml\n```',
+  ])('appears once, also if a heading names the page: %j', async (diagram) => {
+    expect(await textsOf(diagram)).toEqual(['Plain']);
+    expect(await textsOf(`## Plain\n\n${diagram}`)).toEqual(['Plain']);
+    expect(await textsOf(`## Week 1\n\n${diagram}`)).toEqual(['Week 1', '<p>Plain</p>']);
+  });
+
+  test('is not invented for an untitled diagram', async () => {
+    expect(await textsOf('## Week 1\n\n```mermaid\nsequenceDiagram\nA->>B: get\n```')).toEqual(['Week 1']);
+  });
+
+  test('does not reveal the answer to a prediction', async () => {
+    const prediction =
+      '> **Predict** from `1` in [Run](p.scenario.yaml): what?\n>\n> - [x] a\n> - [ ] b\n>\n> **Answer.** a';
+    expect(await textsOf(`## Week 1\n\n${PICTURE}\n\n${prediction}`)).toEqual(['Week 1']);
+    const title = 'Lost reply: the retry charges twice';
+    const lesson = `## Week 1\n\n~~~faultline\nscenario: reply-lost\ncaption: "${title}"\n~~~`;
+    expect(await textsOf(lesson)).not.toContain(`<p>${title}</p>`);
+  });
+});
+
 describe('a long list', () => {
   test('keeps its items, their order and their numbers across pages', async () => {
     const pages = await pagesOf(`# List\n\n${items(40, '3.')}`);

@@ -7,6 +7,7 @@ import { pinNotes } from '../../notes/user/pins';
 import type { Block } from '../../rpc/messages';
 import { openDraft } from '../../scenario/edit/draft';
 import { bundledFallbackOf } from '../../scenario/parse/base-path';
+import { diagramOriginOf } from '../../trace/authored-diagram';
 import { parseDestination } from '../../trace/find/go-to';
 import type { Trace } from '../../trace/trace';
 import type { AddedDiagram } from '../illustration/added-diagrams';
@@ -16,7 +17,7 @@ import { blocksHtml, inlineHtml, leavesHtml } from '../html/blocks-html';
 import type { Targets } from '../html/blocks-html';
 import type { Html, Note, Page, Question } from '../deck';
 import { PageError } from '../run/embed-run';
-import type { LoadedRun } from '../environment';
+import type { Environment, LoadedRun } from '../environment';
 import { paragraphHtml } from '../html/html';
 import { readDiagram, sourceNoticesOf } from './diagram-block';
 import type { DiagramBlock } from './diagram-block';
@@ -113,10 +114,13 @@ async function addSection(document: Document, section: Section, sectionTitle: st
       async () => {
         const { loaded, address, caption = reference.caption ?? '', ...range } = await load(document, reference);
         const own = await predictionsAbout(document, section, address);
+        // A title can reveal the answer to a prediction, and a bundled scenario has its own predictions.
+        const mayRevealAnswer = own.length > 0 || isBundled(list.environment, address);
+        const shownCaption = captionOnPage(caption, loaded.trace, heading, mayRevealAnswer);
         const notes = [
           ...documentNote(passage, 'quotation'),
           ...documentNote(intro, 'lead'),
-          ...documentNote(caption === loaded.trace.header.title ? '' : paragraphHtml(caption)),
+          ...documentNote(paragraphHtml(shownCaption)),
         ];
         const questions = own.map((prediction) => questionOf(document, prediction, loaded.trace));
         await list.addRun(loaded, address, { ...range, notes, questions }, heading);
@@ -166,6 +170,18 @@ async function addSection(document: Document, section: Section, sectionTitle: st
     if (!isAsked) list.warnings.push(`${locationOf(document, question)}: ${NO_STEP}`);
   // A heading without text has no page.
   await addDiagramsBefore(document, endOf(document, section.anchors));
+}
+
+/** A caption that repeats the run's title is shown only if another heading replaces that title. */
+function captionOnPage(caption: string, trace: Trace, heading: string | undefined, mayRevealAnswer: boolean): string {
+  const title = diagramOriginOf(trace)?.diagram.title || trace.header.title;
+  if (caption !== title) return caption;
+  const isReplaced = heading !== undefined && heading !== title;
+  return isReplaced && !mayRevealAnswer ? caption : '';
+}
+
+function isBundled(environment: Environment, address: string | undefined): boolean {
+  return environment.gallery.scenarios.some(({ path }) => environment.bundled(path) === address);
 }
 
 function documentNote(html: Html, role?: Note['role']): Note[] {
@@ -254,8 +270,10 @@ async function load({ list, file, outside }: Document, reference: RunReference):
   };
   switch (reference.kind) {
     case 'mermaid':
-    case 'plantuml':
-      return { loaded: loadDiagram(reference) };
+    case 'plantuml': {
+      const loaded = loadDiagram(reference);
+      return { loaded, caption: diagramOriginOf(loaded.trace)?.diagram.title };
+    }
     case 'picture':
       return loadLinked(reference.scenario, reference.address);
     case 'link': {
