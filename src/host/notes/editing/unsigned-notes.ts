@@ -10,7 +10,7 @@ import type { Host } from '../../host';
 /** Prefix of the key that records the warning for a workspace folder. */
 const WARNED_KEY = 'faultline.warnedOfUnsignedNotes ';
 const WARNING =
-  'unsigned notes of two members conflict in Git. Type your name as the author, or save again to leave the note unsigned';
+  'unsigned notes of two members conflict in Git. Type your name and save again. Without a name, the note stays unsigned';
 
 /** Resolves to a warning for the first unsigned note in a repository, and to undefined for every other one. */
 export async function unsignedNoteWarning(memory: Memento, run: Uri): Promise<string | undefined> {
