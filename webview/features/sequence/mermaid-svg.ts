@@ -142,6 +142,14 @@ export function groupFigure({ head, lifeline, text }: MermaidLane): SVGGElement 
   return figure;
 }
 
+/** Removes `px` of space above the heads. The boxes around participants and their titles move down by as much. */
+export function cropAboveHeads({ svg, heads }: MermaidPicture, px: number): void {
+  const { x, y, width, height } = svg.viewBox.baseVal;
+  setAttributes(svg, { viewBox: `${x} ${y + px} ${width} ${height - px}`, width, height: height - px });
+  for (const box of svg.querySelectorAll('.box > rect')) setAttributes(box, { y: numberOf(box, 'y') + px });
+  for (const title of heads.querySelectorAll(':scope > text')) title.setAttribute('transform', `translate(0 ${px})`);
+}
+
 /** Replaces the keywords of the frames, from top to bottom. */
 export function labelFrames({ frames }: MermaidPicture, labels: readonly string[]): void {
   const texts = frames.map((frame) => frame.querySelector('.labelText')!);
