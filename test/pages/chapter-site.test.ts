@@ -27,6 +27,7 @@ import { sharedBrowser } from '../browser';
 import { root } from '../bundled';
 import { sampleOf } from '../sampling';
 import { axeViolations } from './axe';
+import { goToFragment } from './fragment';
 
 const DEVICES = {
   laptop: { viewport: { width: 1280, height: 720 } },
@@ -214,13 +215,13 @@ test('a chapter begins with its legend, and ends with its missed questions and t
   expect(['Lost message', 'Linearization point'].map((sign) => legend.includes(sign))).toEqual([true, false]);
   expect(await axeViolations(page)).toEqual([]);
 
-  await page.goto(`${siteUrl}ch8.html#summary`);
+  await goToFragment(page, 'summary');
   expect(await page.getByRole('main').innerText()).toContain('A retry is safe only if the operation is idempotent');
   expect(await page.locator('.p-rules h3').allInnerTexts()).toEqual(CONTENTS.get('ch8')!.map(({ title }) => title));
   expect(await axeViolations(page)).toEqual([]);
   await press('Answer again');
   await page.getByRole('group', { name: 'Prediction' }).getByRole('button').nth(1).click();
-  await page.goto(`${siteUrl}ch8.html#summary`);
+  await goToFragment(page, 'summary');
   expect(await page.getByRole('main').innerText()).toContain('You have missed no question');
   await press('Next chapter');
   await page.getByRole('link', { name: 'All chapters' }).click();
@@ -240,13 +241,13 @@ test('without scripts, a chapter has its legend and its links', async () => {
 test('a link of 0.6.0 opens its step, although the page has left the path', async () => {
   const page = await openIndex(DEVICES.laptop);
   await page.goto(`${siteUrl}ch9.html`);
-  expect(await page.getByRole('navigation', { name: 'Contents' }).getByRole('link').count()).toBe(14);
+  await expect.poll(() => page.getByRole('navigation', { name: 'Contents' }).getByRole('link').count()).toBe(14);
   for (const [id, stepCount, next] of [
     ['quorum-write-back', 14, 'cap-refuse/1'],
     ['cap-answer', 13, 'cap-refuse/1'],
     ['raft-failover', 18, 'summary'],
   ] as const) {
-    await page.goto(`${siteUrl}ch9.html#${id}/3`);
+    await goToFragment(page, `${id}/3`);
     await page.getByText(`3 / ${stepCount}`).waitFor();
     expect(new URL(page.url()).hash).toBe(`#${id}/3`);
     await page.keyboard.press('End');

@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll } from 'vitest';
 import { sharedBrowser } from '../../browser';
 import { root } from '../../bundled';
+import { goToFragment } from '../fragment';
 
 /** Exports a chapter or a scenario, with its controls, before the tests of the current suite. */
 export function exportedPlayer(subject: string) {
@@ -25,7 +26,8 @@ export function exportedPlayer(subject: string) {
     rmSync(folder, { recursive: true });
   });
   async function open(id: string): Promise<Page> {
-    await page.goto(`${url()}#${id}/1`);
+    if (page.url() === 'about:blank') await page.goto(`${url()}#${id}/1`);
+    else await goToFragment(page, `${id}/1`);
     return page;
   }
   return { file, url, open };
