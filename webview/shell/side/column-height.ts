@@ -45,7 +45,8 @@ function contentPx(column: HTMLElement, content: RequiredContent): number {
   return Math.max(stepPx, highestPx(column, otherStops)) + controlsPx;
 }
 
-/** The folds and the buttons have one row or two. */
+/** The folds and the buttons have one row or two. Offsets would include the border that the area has before its run. */
 function footerPx(side: HTMLElement): number {
-  return side.offsetHeight - side.querySelector<HTMLElement>('.folds')!.offsetTop;
+  const { top } = side.querySelector('.folds')!.getBoundingClientRect();
+  return Math.round(side.getBoundingClientRect().bottom - top);
 }
