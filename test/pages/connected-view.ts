@@ -7,9 +7,10 @@ import type { ThemeName } from './themes';
 
 /** Replaces the fake host. Playwright transfers typed arrays, but no `ArrayBuffer`. */
 const BRIDGE = `
-  for (const weight of ['400', '700']) document.fonts.add(new FontFace('Arimo', 'url(/arimo-' + weight + '.ttf)', { weight }));
+  const fonts = Promise.all(['400', '700'].map(async (weight) =>
+    document.fonts.add(await new FontFace('Arimo', 'url(/arimo-' + weight + '.ttf)', { weight }).load())));
   window.acquireVsCodeApi = () => ({
-    postMessage: (message) => void toHost(message),
+    postMessage: (message) => void fonts.then(() => toHost(message)),
     getState: () => JSON.parse(sessionStorage.state ?? 'null'),
     setState: (state) => (sessionStorage.state = JSON.stringify(state)),
   });

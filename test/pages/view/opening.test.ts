@@ -94,6 +94,16 @@ test.each(CASES)('paints $id at $width px once, and needs no round trip, as a $k
   expect(await view.page.evaluate(() => window.pictures.at(-1))).toBe(pictures[0]);
 });
 
+test('gives the first run of a narrow view the same height as a later run', async () => {
+  const heightOfNewRun = async (): Promise<number> => {
+    await showBundled(view, 'reply-lost');
+    await settle();
+    return (await view.page.locator('.side').boundingBox())!.height;
+  };
+  await openWithoutRun(600);
+  expect(await heightOfNewRun()).toBe(await heightOfNewRun());
+});
+
 test('receives the chapter note with the run, and reports it as shown only with its whole section', async () => {
   const shownPages = (): Promise<string[]> =>
     view.page.evaluate(() => window.fakeHost.received.flatMap((each) => (each.type === 'pageShown' ? each.page : [])));
