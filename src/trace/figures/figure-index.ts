@@ -122,7 +122,10 @@ function createFigureIndex(trace: Trace): FigureIndex {
 
 function isEmpty(data: FigureData | undefined): boolean {
   if (data?.is === 'boxes') return data.rows.every(({ length }) => length === 0);
-  return data?.is === 'cells' ? data.columns.every(({ cells }) => cells.flat().length === 0) : data === undefined;
+  if (data?.is !== 'cells') return data === undefined;
+  const boxes = data.columns.flatMap(({ cells }) => cells.flat());
+  // A plain box is a null value. A table draws it as an empty cell, but a history draws its text.
+  return data.history === undefined ? boxes.every(({ look }) => look === 'plain') : boxes.length === 0;
 }
 
 function readerOf(trace: Trace, figure: Figure, emit: Emit): FigureReader | undefined {

@@ -93,6 +93,8 @@ test('a figure is hidden only if it stays empty', () => {
   };
   expect(firstFigure('raft-election')).toBeUndefined();
   expect(firstFigure('raft-two-of-five')).toBeDefined();
+  expect(firstFigure('primary-steps-down')).toBeUndefined();
+  expect(firstFigure('stepping-down')).toBeDefined();
 });
 
 test('every bundled run has a verdict, and its panels', () => {
