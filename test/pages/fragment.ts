@@ -5,6 +5,7 @@ export function goToFragment(page: Page, fragment: string): Promise<void> {
   return page.evaluate(
     (hash) =>
       new Promise<void>((resolve) => {
+        if (location.hash === `#${hash}`) return resolve();
         addEventListener('hashchange', () => resolve(), { once: true });
         location.hash = hash;
       }),
