@@ -113,3 +113,20 @@ test('the three runs of “Partial failure” share one row', async () => {
   };
   await expect.poll(offsets).toEqual([0, 0, 0]);
 });
+
+test.each([
+  ['raft-half-is-no-majority', 'different entries'],
+  ['cache-invalidated-too-early', 'the stale page'],
+])('half a window shows the result label of %s', async (id, lastLine) => {
+  await open(462, 595);
+  await showBundled(view, id);
+  await view.page.evaluate(() => window.whenIdle());
+  await view.command('last');
+  await view.page.locator('.run-ending').waitFor();
+  await view.page.evaluate(() => window.whenIdle());
+  await view.screenshot(`half-${id}`);
+  const [viewport, label] = [await boxOf('.diagram .view'), await boxOf(`.diagram text:has-text("${lastLine}")`)];
+  const widthPx = await view.page.locator('.diagram .view').evaluate(({ clientWidth }) => clientWidth);
+  expect(label.x + label.width).toBeLessThan(viewport.x + widthPx);
+  expect(label.y + label.height).toBeLessThan(viewport.y + viewport.height);
+});

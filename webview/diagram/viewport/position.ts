@@ -39,6 +39,8 @@ export interface ViewportPosition {
 /** The current event is kept between these fractions of the viewport. */
 const FOLLOW_START = 0.25;
 const FOLLOW_END = 0.7;
+/** The space that an ending keeps below and beside its ring, for the result label. */
+const RESULT_LABEL_PX = 100;
 
 /** The point that stays fixed on screen during a layout change: an event, or the time `us` if `event` is -1. */
 interface Anchor {
@@ -249,9 +251,7 @@ export function createViewportPosition({
     // The result of an ending can be far above its last step.
     const result = showsEnding ? shownSentence(run) : undefined;
     const ring = result && endingEventOf({ scene: run, axis }, result.event);
-    const resultY = ring === undefined ? Infinity : yOf(axis, ring);
-    // The result goes to the lower part of the view, because its cause is above it.
-    if (resultY - target < height * FOLLOW_START) target = resultY - height * FOLLOW_END;
+    if (ring !== undefined) target = withResultInView(target, yOf(axis, ring), height);
     target = Math.max(0, Math.min(target, camera.totalPx - height));
     if (Math.abs(target - camera.along) >= 1) {
       if (first || Math.abs(target - camera.along) > height * 1.5) {
@@ -259,16 +259,24 @@ export function createViewportPosition({
         saveScroll();
       } else if (target !== from || from === camera.along) camera.glideTo(target);
     }
-    showLane(run.columns.node[ring ?? store.step]!);
+    showLane(run.columns.node[ring ?? store.step]!, ring === undefined ? 0 : RESULT_LABEL_PX);
   }
 
-  function showLane(node: number): void {
+  function showLane(node: number, minLabelPx = 0): void {
     const { lanes } = state;
     const inset = Math.min(lanes.lanePx / 2, 60);
     // Labels are to the right of their lane.
-    const labelPx = Math.min(camera.rightward ? inset : lanes.lanePx - 8, (camera.acrossPx - lanes.gutterPx) / 2);
+    const wantedPx = camera.rightward ? inset : Math.max(minLabelPx, lanes.lanePx - 8);
+    const labelPx = Math.min(wantedPx, (camera.acrossPx - lanes.gutterPx) / 2);
     const x = laneX(lanes, node);
     if (x - inset < camera.across + lanes.gutterPx) camera.moveAcross(x - inset - lanes.gutterPx);
     else if (x + labelPx > camera.across + camera.acrossPx) camera.moveAcross(x + labelPx - camera.acrossPx);
   }
+}
+
+/** Adjusts a scroll position. The result goes to the lower part of the view, because its cause is above it. */
+function withResultInView(target: number, resultY: number, height: number): number {
+  const lowestY = Math.min(height * FOLLOW_END, Math.max(height - RESULT_LABEL_PX, height / 2));
+  const y = resultY - target;
+  return y < height * FOLLOW_START || y > lowestY ? resultY - lowestY : target;
 }
