@@ -30,17 +30,18 @@ export function showSearchPick<T extends QuickPickItem, V>(
     let isHidden = false;
     /** The query at which the user pressed Enter before the choices had loaded. */
     let earlyQuery: string | undefined;
+    let listed: readonly T[] = [];
     const accept = (item: T | undefined): void => {
       const value = item && valueOf(item);
       if (value === undefined) return;
       resolve(value);
       pick.hide();
     };
-    const firstResult = (): T | undefined => (pick.value.trim() === '' ? undefined : pick.items[0]);
+    const firstResult = (): T | undefined => (pick.value.trim() === '' ? undefined : listed[0]);
     pick.onDidAccept(() => {
       if (pick.busy) earlyQuery = pick.value;
-      // No item is active if the choices have loaded, but the window has not received them yet.
-      else accept(pick.activeItems[0] ?? firstResult());
+      // Until the window has received the results, its active item is missing or belongs to an earlier query.
+      else accept(pick.activeItems.find((item) => listed.includes(item)) ?? firstResult());
     });
     pick.onDidHide(() => {
       isHidden = true;
@@ -52,7 +53,8 @@ export function showSearchPick<T extends QuickPickItem, V>(
     choices.then(({ all, search }) => {
       if (isHidden) return;
       const list = (): void => {
-        pick.items = pick.value.trim() === '' ? all : search(pick.value);
+        listed = pick.value.trim() === '' ? all : search(pick.value);
+        pick.items = listed;
       };
       pick.onDidChangeValue(list);
       pick.busy = false;
