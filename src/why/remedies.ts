@@ -58,9 +58,6 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
       !isChosen(world, each),
   );
   if (!lab.affords(choices.length)) return NOT_CHECKED;
-  // A remedy for a lost write may store it as a conflicting version, which a read does not return.
-  const isLostWrite = world.model.invariants.some(({ id, isDurability }) => id === violation.id && isDurability);
-  const mustChangeResult = isOwnFailure && !isLostWrite;
   const changes: DesignChange[] = [];
   const rejections: string[] = [];
   for (const choice of yield* forSameCauses(lab, violation, choices)) {
@@ -69,7 +66,7 @@ export function* findRemedies(lab: Lab, violation: Violation): Generator<void, R
     const changed = withParams(world, params);
     const trial = hasParams({ params }) ? yield* lab.run(changed) : undefined;
     if (hasParams({ params }) && verdictOf(trial, violation) !== 'holds') continue;
-    if (mustChangeResult && trial !== undefined && keepsResult(lab, trial.trace)) continue;
+    if (isOwnFailure && trial !== undefined && isIneffective(lab, violation, trial.trace)) continue;
     const run = trial && { scenario: { ...lab.scenario, world: changed }, trace: trial.trace };
     if (run !== undefined && !isOwnFailure && stopsBeforeFault(run, lab)) continue;
     const undone = run && (yield* undoneWork(run, lab));
@@ -259,4 +256,11 @@ function reversalsOf({ scenario: { world } }: Lab): Reversal[] {
       protects: choice.protects,
       nameOf: () => choice.opposite?.name ?? `without ${choice.name}`,
     }));
+}
+
+/** A remedy must change the result. But it may store a lost write as a conflicting version, which no read returns. */
+function isIneffective(lab: Lab, violation: Violation, trace: Trace): boolean {
+  const { invariants } = lab.scenario.world.model;
+  const isLostWrite = invariants.some(({ id, isDurability }) => id === violation.id && isDurability);
+  return !isLostWrite && keepsResult(lab, trace);
 }

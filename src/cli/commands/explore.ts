@@ -204,10 +204,8 @@ async function exploreFaults(
     ...shrunk.error,
     location: { ...shrunk.error.location, file: pathFromWorkingDirectory(source, shrunk.error.location.file) },
   };
-  // The scenario itself shows a failure of its own run, but only a saved test repeats the search after the fix.
-  const needsFile = faultSentences(shrunk).length > 0 || args.has('as-test');
   const output =
-    found.goal === undefined || !needsFile
+    found.goal === undefined || !needsFile(shrunk, args)
       ? {}
       : await writeCounterexample(source, shrunk, found.goal, { withoutFaults, ...limits }, args);
   const { written } = output;
@@ -257,4 +255,9 @@ async function writeDelays(
   const { found } = await search(scenario, [goal], boundsOf(scenario, { faults: MAX_FAULTS, only: ['delay'] }), driver);
   if (found?.goal === undefined) return {};
   return writeCounterexample(source, await shrink(scenario, found, driver), goal, { withoutFaults: true }, args);
+}
+
+/** The scenario itself shows a failure of its own run, but only a saved test repeats the search after the fix. */
+function needsFile(failure: ShrinkResult, args: Args): boolean {
+  return faultSentences(failure).length > 0 || args.has('as-test');
 }
