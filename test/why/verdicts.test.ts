@@ -53,6 +53,9 @@ const CASES: readonly (readonly [id: string, change: Change, kind: string, text:
   ['raft-lock-service', lose({ type: 'ClientRequest' }), 'remedy', /app-7 retries, so app-7 gets “owner: app-9”/],
   ['transfer-crash', lose({ type: 'Put' }), 'neutral', /he store never sets “checking”/],
   ['commit-in-doubt', crash('tm', 1), 'neutral', /tm never asks \w\S* to prepare/],
+  ['commit-in-doubt', crash('a', 100), 'failure', /^The transaction is still in doubt, and holds locks on b, c\./],
+  ['raft-stale-term', crash('s1', 208), 'remedy', /^s1 crashes, but alice’s write succeeds in a longer run\./],
+  ['leader-fails', lose({ type: 'Ok' }), 'failure', /leader\..* The main failure of the original run does not occur\./],
   ['read-repair', lose({ type: 'Get', to: 'replica-3' }), 'failure', /so replica-3 never stores “pasta”/],
   ['follower-catches-up', lose({ type: 'Start' }), 'neutral', /so the standby never flushes entry 2 to its disk\.$/],
   [

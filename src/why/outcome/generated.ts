@@ -77,11 +77,16 @@ function goneText({
   baseline: { violated, writtenKind },
   judgement,
   impact: { after, hasAddedFault },
+  violation,
 }: Facts): string | undefined {
   if (writtenKind === 'remedy' || writtenKind === 'neutral' || !judgement.isDecided) return undefined;
   const isGone = (id: string): boolean => judgement.violations.every((each) => each.id !== id);
   if (judgement.violations.length === 0 || !violated.some(isGone)) return undefined;
-  if (isGone(violated[0]!)) return 'This is not the failure of the original run';
+  const remainsAfterFault = hasAddedFault && violated.some((id) => id === violation?.id);
+  if (isGone(violated[0]!))
+    return remainsAfterFault
+      ? 'The main failure of the original run does not occur'
+      : 'This is not the failure of the original run';
   const isPrevented = violated.some((id) => isGone(id) && after.violations.every((each) => each.id !== id));
   return isPrevented && !hasAddedFault ? 'Another failure of the original run no longer occurs' : undefined;
 }

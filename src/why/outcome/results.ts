@@ -134,6 +134,7 @@ export function unchangedResult(trace: Trace, { after, nodes }: Impact): Result 
   const operations = after.operations.filter(({ invokedUs }) => invokedUs <= after.untilUs);
   if (operations.length === 0) return { text: 'the run has no new failure', label: 'no new failure' };
   const [first] = operations;
-  if (operations.length === 1 && first!.status === 'ok') return { text: `${operationText(first!)} still succeeds` };
-  return { text: 'each operation has the same result' };
+  if (operations.length > 1 || first!.status !== 'ok') return { text: 'each operation has the same result' };
+  const isDrawn = first!.returnedUs! <= after.untilUs;
+  return { text: `${operationText(first!)} ${isDrawn ? 'still succeeds' : 'succeeds in a longer run'}` };
 }

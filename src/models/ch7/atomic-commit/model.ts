@@ -59,7 +59,7 @@ const noneInDoubt: Invariant = {
     if (inDoubt.length > 0)
       return {
         detail: `in doubt to the end, and with their locks: ${inDoubt.join(', ')}`,
-        text: `still in doubt and holding locks: ${inDoubt.join(', ')}`,
+        text: `the transaction is still in doubt, and holds locks on ${inDoubt.join(', ')}`,
         events: [],
       };
     const working = participantsIn(view, 'working').map(({ id }) => id);
