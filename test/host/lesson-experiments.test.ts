@@ -67,7 +67,7 @@ test('a lesson stays in its preview tab after a control has moved, but not after
 test('a run that equals another lesson does not open that lesson, whose question is still asked', async () => {
   const { page, send, tabs } = await lessonWindow('reply-lost');
   await send({ type: 'showExperiment', experiment: { of: 'choice', index: 1, answer: 1 } });
-  expect([page().whatIf, tabs()]).toEqual([expect.stringContaining('Idempotency key'), ['reply-lost']]);
+  expect([page().whatIf, tabs()]).toEqual(['The order number as a key', ['reply-lost']]);
   await send(NEXT);
   expect([page().commands, tabs()]).toEqual([expect.arrayContaining(['predict']), [WITH_KEY]]);
 });
