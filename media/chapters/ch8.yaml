@@ -26,7 +26,7 @@ scenarios:
             expect: [{ violated: charged-at-most-once }]
         - text: The shop looks up each order number.
           right: true
-          reason: Only the shop knows that it has charged her. But it doesn’t use the number as a key.
+          reason: Only the shop knows that it has charged her. But this shop doesn’t check the number.
           run:
             label: The order number as a key
             controls: { Idempotency key: on }
