@@ -5,6 +5,7 @@
  * Results are merged in task order, and each merge creates the task that is a fixed distance ahead. So a task depends
  * only on earlier results, and any number of workers finds the same counterexample.
  */
+import { MAX_UNTIL_US } from '../kernel/api/spec';
 import type { Bounds } from './faults/candidate';
 import { Corpus } from './deep/corpus';
 import { WALKS_PER_START } from './deep/deep-search';
@@ -125,6 +126,9 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
       const applies = ({ neededUs = Infinity }: LimitWarning): boolean => neededUs >= (extendedUs ?? 0);
       // Both probes can measure the same timeout.
       const probed = [timeoutWarning, limitWarning].find((each) => each !== undefined && applies(each));
+      // The length of the run is final only after the single faults.
+      const mayExtend = bounds.extendsRun === true && complete === 0 && !isDone();
+      const awaitsExtension = ({ neededUs = Infinity }: LimitWarning): boolean => mayExtend && neededUs < MAX_UNTIL_US;
       return {
         pass: mix === undefined ? initialPass : mix.pass,
         faults,
@@ -139,7 +143,7 @@ export function createPlan(goals: readonly Goal[], bounds: Bounds, maxStoredSche
         randomSchedules,
         hasMessageFaults,
         hasCandidates: hasCandidates || extendedUs !== undefined,
-        warnings: warnings.filter(applies).concat(probed ?? []),
+        warnings: warnings.filter((each) => applies(each) && !awaitsExtension(each)).concat(probed ?? []),
       };
     },
     get found() {

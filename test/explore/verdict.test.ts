@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
+import { startExploring } from '../../src/explore/explore';
 import { boundsOf } from '../../src/explore/faults/choices';
 import { goalsOf } from '../../src/explore/goal';
 import { search } from '../../src/explore/search';
@@ -165,6 +166,20 @@ foundBy:
     const stopped = { ...driver, isStopped: () => true };
     const { summary } = await searchOtherRules({ scenario: parsed, text: '' }, goals, found!, stopped);
     expect(summary).toEqual([expect.stringMatching(/without a verdict on safe\. .*--invariant safe\.$/)]);
+  });
+
+  test.each([
+    [true, []],
+    [false, ['Set `until: 18s`']],
+  ])('with extendRun: %s, has the advice %j wherever it stops', (extendRun, expected) => {
+    const keys = `workload: [{ at: 0ms, client: user, op: buy }]
+until: 2s
+explore: { faults: 1, only: [lose], extendRun: ${extendRun} }`;
+    const parsed = scenarioOf(code('await this.within(3000, this.sleep(1))'), keys);
+    const job = startExploring(parsed, goalsOf(parsed).goals, boundsOf(parsed), 1_000);
+    const advice = new Set<string>();
+    while (!job.advance(1)) for (const warning of job.progress.warnings) advice.add(warning.advice);
+    expect([...advice]).toEqual(expected);
   });
 
   test('claims nothing for a search that was stopped', async () => {
