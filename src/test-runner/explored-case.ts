@@ -18,7 +18,6 @@ import type { TestCase } from './test-scenario';
 export const EXPLORE_TIMEOUT_SECONDS = 10;
 /** A saved test has no result without its search, so it gets more time. */
 export const SAVED_TEST_SECONDS = 60;
-const LONGER_SEARCH = 'To search longer, run `faultline test --explore` with --seconds N.';
 const REPLAY_PASSES = 'The saved run passes, but the search finds another failing run.';
 
 /** Returns the smallest counterexample, and its scenario file if one can be written. */
@@ -69,10 +68,11 @@ export async function exploredCase(
   const searched = { scenario, text: tested.fileText ?? tested.text };
   if (found === undefined) {
     const verdict = searchVerdict(searched, goals, bounds, result);
+    const command = isSaved ? 'faultline test' : 'faultline test --explore';
     const message = [
       ...(obsolete === undefined ? [] : [obsolete]),
       ...verdictLines(verdict),
-      ...(verdict.needsTime ? [LONGER_SEARCH] : []),
+      ...(verdict.needsTime ? [`To search longer, run \`${command}\` with --seconds N.`] : []),
     ].join('\n');
     return verdict.state === 'stopped'
       ? { text, outcome: 'skipped', isUnfinished: true, message }

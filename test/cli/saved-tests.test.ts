@@ -59,6 +59,8 @@ describe('a saved test', { tags: 'slow' }, () => {
     const { name } = await savedTest('unfinished');
     const tested = await withFastClock(() => faultline('test', name, '--set', 'uniqueKey=true'));
     expect(tested).toMatchObject({ out: expect.stringMatching(/^SKIP[^]*--seconds N/) });
+    expect(tested.out).toContain('run `faultline test` with');
+    expect(tested.out).toMatch(/0 not met, 1 unfinished\n$/);
     const longer = await withFastClock(() => faultline('test', name, '--set', 'uniqueKey=true', '--seconds', '999999'));
     expect(longer.out).toContain('once holds in');
     expect((await faultline('explore', name, '--set', 'uniqueKey=true')).out).toContain('once holds in');
@@ -92,6 +94,19 @@ describe('a bug that needs no fault', { tags: 'slow' }, () => {
     file('plain/p.ts', PAYOUT_CODE);
     expect(await faultline('test', name)).toMatchObject({ status: 1, out: expect.stringContaining('by 1 fault') });
     expect((await faultline('test', name, '--set', 'uniqueKey=true', '--require-complete')).status).toBe(0);
+  });
+
+  test('is saved once, unless the saved test was edited', async () => {
+    writeFlow('twice');
+    const save = async (): Promise<string> => (await faultline('explore', 'twice/p.scenario.yaml', '--as-test')).out;
+    const [first, second] = ['twice/p-once.scenario.yaml', 'twice/p-once-2.scenario.yaml'];
+    await save();
+    const text = readFileSync(pathOf(first), 'utf8');
+    file(first, text.replaceAll('\n', '\r\n'));
+    expect(await save()).toContain(`Already saved: ${first}`);
+    file(first, `${text}seed: 2\n`);
+    expect(await save()).toContain(`Written: ${second}`);
+    expect(await save()).toContain(`Already saved: ${second}`);
   });
 
   test('is explained by the name of its folder, unless the folder has logs', async () => {

@@ -6,7 +6,7 @@ import type { Input, InterleavingJob } from '../../explore/untimed/interleavings
 import { interleavingResultText } from '../../explore/report/summary';
 import type { Scenario } from '../../scenario/scenario';
 import { plainText } from '../../base/wording/text';
-import { statusAfterWrite } from './explore-output';
+import { statusAfterWrite, writtenLine } from './explore-output';
 import type { WriteResult } from './explore-output';
 import type { Args } from '../args';
 import { EXIT, formatLines, inputError } from '../io';
@@ -60,7 +60,7 @@ export async function exploreOrders(
         : [
             written === undefined
               ? 'No file was written: with the times of this scenario, no late messages were found that break it.'
-              : `Written: ${written}`,
+              : writtenLine(output),
           ];
   if (json) {
     const failure = found === undefined ? null : { detail: found.description, order: steps, written: written ?? null };

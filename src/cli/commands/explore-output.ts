@@ -11,10 +11,12 @@ import { MODELS } from '../../models/registry';
 import { pathFrom } from '../../scenario/parse/extend';
 import type { Scenario } from '../../scenario/scenario';
 import type { Args } from '../args';
+import { isFileError } from '../file-error';
 import { scenarioFileAccess } from '../files-around';
 import type { ScenarioPaths } from '../files-around';
 import { reportError } from '../io';
 import type { ExitStatus, Io } from '../io';
+import { readUtf8Sync } from '../read-files';
 import type { NamedScenario } from '../read-scenarios';
 import { joinPath } from '../paths';
 import { WriteError, writeFiles } from '../write-files';
@@ -23,6 +25,8 @@ import type { Output } from '../write-files';
 /** The name of the written file, or the reason why it could not be written. Empty if there was nothing to write. */
 export interface WriteResult {
   readonly written?: string;
+  /** The file `written` already had the content, and is unchanged. */
+  readonly isReused?: true;
   readonly error?: WriteError;
 }
 
@@ -43,7 +47,11 @@ export async function writeCounterexample(
     ),
   );
   let target = out ?? `${stem}.scenario.yaml`;
-  for (let n = 2; out === undefined && existsSync(target); n++) target = `${stem}-${n}.scenario.yaml`;
+  const existing: string[] = [];
+  while (out === undefined && existsSync(target)) {
+    existing.push(target);
+    target = `${stem}-${existing.length + 1}.scenario.yaml`;
+  }
   const files = scenarioFileAccess({ path, displayPath });
   const inSameFolder = isUserFile && resolve(dirname(target)) === resolve(dirname(displayPath));
   const folder = files.at.slice(0, files.at.lastIndexOf('/') + 1);
@@ -57,9 +65,25 @@ export async function writeCounterexample(
       : undefined,
   );
   if (content === undefined) return {};
+  const identical = existing.find((file) => hasContent(file, content));
+  if (identical !== undefined) return { written: identical, isReused: true };
   return inSameFolder
     ? tryWrite(target, ({ write }) => write(target, content))
     : writeScenario(target, content, scenario, { path, displayPath });
+}
+
+/** The comparison ignores line endings, which a checkout can convert. */
+function hasContent(path: string, content: string): boolean {
+  try {
+    return readUtf8Sync(path).replaceAll('\r\n', '\n') === content.replaceAll('\r\n', '\n');
+  } catch (error) {
+    if (isFileError(error)) return false;
+    throw error;
+  }
+}
+
+export function writtenLine({ written, isReused }: WriteResult): string {
+  return `${isReused ? 'Already saved' : 'Written'}: ${written}`;
 }
 
 /**

@@ -19,7 +19,7 @@ import type { Args } from '../args';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
 import { exploreOrders } from './explore-orders';
-import { statusAfterWrite, writeCounterexample } from './explore-output';
+import { statusAfterWrite, writeCounterexample, writtenLine } from './explore-output';
 import type { WriteResult } from './explore-output';
 import { pathFromWorkingDirectory } from '../files-around';
 import { EXIT, formatLines, inputError, printDiagnostic } from '../io';
@@ -219,7 +219,7 @@ async function exploreFaults(
     ...variationFields(shrunk),
     written: written ?? null,
   };
-  if (!json) await io.out(formatLines([message, ...writtenLines(written, isBugInOwnCode, args)]));
+  if (!json) await io.out(formatLines([message, ...writtenLines(output, isBugInOwnCode, args)]));
   // Progress such as “No failure” would contradict the failure above it.
   const silent = { ...driver, onProgress: () => {} };
   const { rules, summary, details } = await searchOtherRules(searched, goals, found, silent);
@@ -236,9 +236,9 @@ function variationFields({ variation, moved }: ShrinkResult): object {
   };
 }
 
-function writtenLines(written: string | undefined, isBugInOwnCode: boolean, args: Args): readonly string[] {
-  if (written === undefined) return [];
-  return [...(isBugInOwnCode && !args.has('as-test') ? [AS_TEST_HINT] : []), `Written: ${written}`];
+function writtenLines(output: WriteResult, isBugInOwnCode: boolean, args: Args): readonly string[] {
+  if (output.written === undefined) return [];
+  return [...(isBugInOwnCode && !args.has('as-test') ? [AS_TEST_HINT] : []), writtenLine(output)];
 }
 
 /** An interleaving has no timing, so this reproduces the failure with delayed messages and writes that scenario. */

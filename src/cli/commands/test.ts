@@ -182,10 +182,13 @@ function summary(tested: readonly TestedFile[]): string {
   const count = (wanted: string): number => cases.filter(({ outcome }) => outcome === wanted).length;
   const invalidFiles = tested.filter(({ errors }) => errors.length > 0).length;
   const warned = cases.filter(({ search }) => search === 'warning').length;
+  const unfinished = cases.filter(({ isUnfinished }) => isUnfinished).length;
+  const undecided = count('skipped') - unfinished;
   const parts = [
     `${count('passed')} met`,
     `${count('failed')} not met`,
-    ...(count('skipped') > 0 ? [`${count('skipped')} need more runs`] : []),
+    ...(unfinished > 0 ? [`${unfinished} unfinished`] : []),
+    ...(undecided > 0 ? [`${undecided} need more runs`] : []),
     ...(warned > 0 ? [`${warned} with a warning`] : []),
     ...(invalidFiles > 0 ? [`${countText(invalidFiles, 'file')} cannot be run`] : []),
   ];

@@ -381,3 +381,24 @@ test('a link opens a moved variant, which finds its original, and no file is edi
   expect(pageOf(window).length).toBeGreaterThan(0);
   expect(filesOf(window)).toEqual(files);
 });
+
+const SAVES_TESTS = `
+  import { commands } from 'vscode';
+  import { activate as start } from './activate';
+  import { saveFailingRun } from './protocols/failing-copy';
+  const registerExtras = (host) => [
+    commands.registerCommand('faultline.saveTest', (uri, text) => saveFailingRun(host, { uri }, text, -1)),
+  ];
+  export const activate = (context) => start(context, { registerExtras });
+`;
+
+test('Save as Test writes each failure once', { tags: 'slow' }, async () => {
+  const window = windowWith({ 'p.scenario.yaml': SCENARIO }, await loadExtension(SAVES_TESTS));
+  const origin = Uri.file(`${FOLDER}/p.scenario.yaml`);
+  for (const seed of [2, 2, 3, 3])
+    await settled(window, window.execute('faultline.saveTest', origin, `${SCENARIO}seed: ${seed}\n`));
+  expect([...window.disk.files.keys()].filter((path) => path.includes('failure'))).toEqual([
+    `${FOLDER}/p-failure.scenario.yaml`,
+    `${FOLDER}/p-failure-2.scenario.yaml`,
+  ]);
+});
