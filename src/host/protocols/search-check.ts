@@ -128,8 +128,7 @@ async function describeFailure(
   const faults = faultSentences(shrunk);
   const result: CheckResult = { state: 'failed', text: searchFailureText(found, shrunk) };
   const { goal } = found;
-  // Without further faults, the scenario's own run is the failing one.
-  if (goal === undefined || (faults.length === 0 && isOwnRun) || cancellation.isCancellationRequested) return result;
+  if (goal === undefined || cancellation.isCancellationRequested) return result;
   const text = await writeCounterexample({ ...source, withoutFaults: false }, shrunk, goal, cancellation);
   const scenario = text === undefined ? undefined : parseScenario(text, MODELS, source.files).scenario;
   const run = scenario && (await simulate(scenario, cancellation));
@@ -137,6 +136,8 @@ async function describeFailure(
   const { trace, world } = run;
   const failure = { scenario, text, faults };
   const event = findViolation(goal, trace);
+  // The scenario's own run stays in the view if it fails without further faults.
+  if (faults.length === 0 && isOwnRun) return { ...result, ownRunTest: { text, event } };
   if (world.over!.error !== undefined) return { ...result, failure: { ...failure, event } };
   // The file can have a simpler network than the search, and so other values.
   const explained = searchFailureText(found, { ...shrunk, damage: violationDetail(trace, event) ?? '' });

@@ -204,6 +204,8 @@ export function startSession(
         return liveVerdict.showOwnRunOnce();
       case 'saveFailingRun': {
         const run = puzzle === undefined ? feed.pinned : liveVerdict.failing?.run;
+        const { ownRunTest } = liveVerdict;
+        if (run === undefined && ownRunTest) return saveFailingRun(host, view, ownRunTest.text, ownRunTest.event);
         if (run?.code?.scenarioText === undefined) return;
         return saveFailingRun(host, view, run.code.scenarioText, focusedEvent(run) ?? view.step?.event ?? 0);
       }

@@ -10,7 +10,7 @@ import type { LiveRun } from '../view/feed';
 
 /** `ownSteps` is the what-if on the scenario's own run. */
 export function shownRunStatus(
-  { verdict, failing, replay }: LiveVerdict,
+  { verdict, failing, replay, ownRunTest }: LiveVerdict,
   { run, pinned }: DisplayedFeed,
   ownSteps: readonly WhatIfStep[],
 ): Pick<ProtocolStatus, 'replay' | 'coversRun' | 'canSaveTest'> {
@@ -22,7 +22,7 @@ export function shownRunStatus(
   return {
     replay: replay && (pinned === undefined ? 'hidden' : 'shown'),
     coversRun: isSearched && (mayReportFailure || !hasViolation(run)),
-    canSaveTest: isSearched && pinned !== undefined,
+    canSaveTest: pinned === undefined ? ownRunTest !== undefined && steps.length === 0 : isSearched,
   };
 }
 

@@ -93,6 +93,14 @@ test('a schedule that the user has changed keeps its own verdict', async () => {
   expect(shownRunStatus(opened.live, opened.feed, [])).toEqual({ coversRun: false, canSaveTest: false });
 });
 
+test('a failure of the scenario’s own run can be saved as a test, until it is fixed', async () => {
+  const { live, feed, edit } = await openProtocol(SHOP.replace('paid < 2', 'paid < 1'), SEARCH);
+  expect([feed.pinned, shownRunStatus(live, feed, []).canSaveTest]).toEqual([undefined, true]);
+  expect(live.ownRunTest?.text).toMatch(/holds: once\nfoundBy:/);
+  await edit(CODE, FIXED);
+  expect(shownRunStatus(live, feed, []).canSaveTest).toBe(false);
+});
+
 test('a control has no track beside a search', async () => {
   const { open, feed } = await openProtocol(SHOP, SEARCH);
   const controls = createViewControls(open, {

@@ -26,6 +26,8 @@ interface Failure extends Counterexample {
 
 export interface CheckResult extends VerdictStatus {
   readonly failure?: Failure | undefined;
+  /** The regression test for a failure of the scenario's own run. It replaces `failure`. */
+  readonly ownRunTest?: Pick<Failure, 'text' | 'event'> | undefined;
   readonly edit?: LimitEdit | undefined;
   /** Resolves to the verdicts of the other rules. It is called once the failure is shown. */
   readonly checkOthers?: (cancellation: Cancellation) => Promise<Pick<VerdictStatus, 'alerts' | 'holding' | 'details'>>;
@@ -57,6 +59,7 @@ export interface LiveVerdict {
   /** The edit that the verdict offers. */
   readonly edit: LimitEdit | undefined;
   readonly failing: { readonly run: LiveRun; readonly event: number; readonly rule: string | undefined } | undefined;
+  readonly ownRunTest: CheckResult['ownRunTest'];
   /** The last counterexample with the current code, while the search has found no new one. */
   readonly replay: LiveRun | undefined;
   /** Selects the failing run or the scenario's own. The choice applies to later edits of the code too. */
@@ -83,6 +86,7 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
   let verdict: VerdictStatus | undefined;
   let offeredEdit: LimitEdit | undefined;
   let failing: LiveVerdict['failing'];
+  let offeredTest: LiveVerdict['ownRunTest'];
   let job: { isCancellationRequested: boolean } | undefined;
   let pending: Promise<void> = Promise.resolve();
   let holdTimer: ReturnType<typeof setTimeout> | undefined;
@@ -119,6 +123,9 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
     },
     get failing() {
       return failing;
+    },
+    get ownRunTest() {
+      return verdict?.state === 'failed' ? offeredTest : undefined;
     },
     get replay() {
       return replay;
@@ -251,14 +258,14 @@ export function startLiveVerdict(open: OpenScenario, feed: DisplayedFeed, option
   }
 
   function accept(result: CheckResult, found: LiveVerdict['failing']): void {
-    const { failure, edit, checkOthers, ...status } = result;
+    const { failure, ownRunTest, edit, checkOthers, ...status } = result;
     if (status.state !== 'stopped' && !job!.isCancellationRequested) results.set(keyOf(tried), result);
     if (failure !== undefined && options.takesParams?.() !== false) {
       const earlier = counterexamples.filter(({ text }) => text !== failure.text);
       counterexamples = [failure, ...earlier].slice(0, MAX_COUNTEREXAMPLES);
     }
     verdict = checkOthers === undefined ? status : { ...status, details: 'Checking the other invariants…' };
-    [offeredEdit, failing] = [edit, found];
+    [offeredEdit, offeredTest, failing] = [edit, ownRunTest, found];
   }
 
   /** The user may have changed the failing run by the end, so the displayed run stays. */
