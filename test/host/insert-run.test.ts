@@ -117,6 +117,42 @@ test('a private note is marked, stays out of the picture, and is inserted only a
   expect(page().notes.at(-1)).not.toHaveProperty('isPrivate');
 });
 
+describe('an insertion while a note is being saved', { tags: 'slow' }, () => {
+  /** The write of the notes file is blocked until the insertion can make no more progress. */
+  async function insertDuringSave(text: string): Promise<void> {
+    let resume = (): void => {};
+    window.notesWriteDelay = new Promise((resolve) => (resume = resolve));
+    await settled(page().saveNote({ place: { on: 'whole' }, text, author: 'Anna', date: '' }));
+    const inserted = window.execute('faultline.insertRun');
+    await window.clock.settle();
+    resume();
+    await settled(inserted);
+  }
+
+  test('includes that note', async () => {
+    await openLesson({ 'ddia.md': NOTES });
+    await insertDuringSave('Our gateway.');
+    expect(textOf('ddia.md')).toContain('Our gateway.');
+  });
+
+  test('is rejected if the save fails', async () => {
+    await openLesson({ 'ddia.md': NOTES });
+    window.disk.failure = { suffix: '.notes.md', kind: 'denied' };
+    await insertDuringSave('Our gateway.');
+    expect(textOf('ddia.md')).toBe(NOTES);
+    expect(window.alerts.join()).toContain('your note was not saved');
+  });
+
+  test('is rejected on a what-if, and succeeds afterwards', async () => {
+    await openLesson({ 'ddia.md': NOTES });
+    await change({ idempotencyKey: true });
+    await insertDuringSave('Our gateway.');
+    expect(window.alerts.join()).toContain('your note is still being saved');
+    await run('insertRun');
+    expect(textOf('ddia.md')).toContain('Our gateway.');
+  });
+});
+
 describe('insertion', { tags: 'slow' }, () => {
   test.each([
     ['promotion', /failover/i],

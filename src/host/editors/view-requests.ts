@@ -93,7 +93,15 @@ export function requestHandlers(host: Host, source: ViewSource, state: PageState
     },
     writeNote: async ({ run, note }) => {
       shown(run);
-      return (await import('../notes/editing/note-commands')).saveNoteForm(host, view(), changes, note, stateSaved);
+      const saved = import('../notes/editing/note-commands').then(({ saveNoteForm }) =>
+        saveNoteForm(host, view(), changes, note, stateSaved),
+      );
+      view().pendingNote = saved;
+      try {
+        return await saved;
+      } finally {
+        view().pendingNote = undefined;
+      }
     },
     noteDefaults: async (query) =>
       (await import('../notes/editing/note-destination')).noteDefaults(host, view(), changes, query),

@@ -46,6 +46,8 @@ export async function insertDiagram(host: Host, changes: Changes, args: InsertDi
   const broken = selection && (await brokenImageIn(document, selection));
   const requestedLine = typeof args.line === 'number' ? args.line : (broken?.line ?? lastLineOf(selection));
   const line = Math.max(0, Math.min(requestedLine, document.lineCount - 1));
+  const obstacle = await pendingNoteObstacle(host);
+  if (obstacle !== undefined) return reportFailure(new Error(obstacle));
   const bundled = (await host.gallery()).scenarios.find(({ id }) => id === args.scenario);
   const source = bundled ? uriOf(bundled) : await pickSource(host, document, line);
   return source && insert(host, changes, source, { document, line, broken }).catch(reportFailure);
@@ -56,11 +58,24 @@ export async function insertRun(host: Host, changes: Changes): Promise<Uri | und
   const view = visibleScenario(host);
   if (view === undefined) return reportFailure(new Error('open the diagram of a scenario first'));
   try {
+    const obstacle = await pendingNoteObstacle(host);
+    if (obstacle !== undefined) throw new Error(obstacle);
     const place = await studyPlaceFor(host, view);
     return place && (await insert(host, changes, view, { ...place, extendsExisting: true }));
   } catch (error) {
     return reportFailure(error);
   }
+}
+
+/** Waits for the notes that are being saved. Resolves to the reason why an insertion would omit one, if any. */
+async function pendingNoteObstacle({ views }: Host): Promise<string | undefined> {
+  for (const { pendingNote, feed } of views.all) {
+    if (pendingNote === undefined) continue;
+    // A note on a what-if can move that run to another file and view.
+    if (feed.run !== undefined && isUnsaved(feed.run)) return 'your note is still being saved. Try again';
+    if ((await pendingNote).problem !== '') return 'your note was not saved. Its form shows the reason';
+  }
+  return undefined;
 }
 
 function visibleScenario(host: Host): View | undefined {

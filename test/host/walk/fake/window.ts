@@ -84,6 +84,8 @@ export class FakeWindow {
   readonly configurationChanged = new EventEmitter<{ affectsConfiguration(section: string): boolean }>();
   /** Makes each read of the extension's files fail, as a download does without a network. */
   isOffline = false;
+  /** Each write of a notes file waits for this promise. */
+  notesWriteDelay: Promise<void> | undefined;
   private readonly commands = new Map<string, (...args: never[]) => unknown>();
   readonly state = new Map<string, string>();
   private readonly renamed = new EventEmitter<{ files: Renamed[] }>();
@@ -289,7 +291,10 @@ export class FakeWindow {
       fs: {
         isWritableFileSystem: (scheme: string) => ({ file: true, faultline: false })[scheme],
         readFile: (uri: Uri) => clock.call(() => this.readFile(uri)),
-        writeFile: (uri: Uri, bytes: Uint8Array) => clock.call(() => disk.write(uri, toStored(bytes))),
+        writeFile: (uri: Uri, bytes: Uint8Array) => {
+          const write = (): Promise<void> => clock.call(() => disk.write(uri, toStored(bytes)));
+          return this.notesWriteDelay && uri.path.endsWith('.notes.md') ? this.notesWriteDelay.then(write) : write();
+        },
         createDirectory: () => clock.call(() => undefined),
         delete: (uri: Uri) => clock.call(() => disk.delete(uri)),
         stat: (uri: Uri) => clock.call(() => (uri.scheme === 'faultline' ? this.bundled!.stat(uri) : disk.stat(uri))),
