@@ -102,6 +102,8 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
   if (isDocument || added.diagrams.length > 0)
     warnings.push(...(await variantsWithoutOriginal([...list.sources.values()], environment)));
   warnings.push(...(await documentNotesWarnings(files, environment)));
+  const shownRuns = new Set(list.sources.values());
+  warnings.push(...list.textLinks.filter(({ address }) => !shownRuns.has(address)).map(({ warning }) => warning));
   const { recordings } = list;
   const pages = withDistinctTitles(withQuestionsFirst(built, list), paths).flatMap((page) =>
     withExecutions(page, list.furtherExecutions.get(page.id)),

@@ -25,6 +25,13 @@ interface AskedPrediction {
   readonly location: string;
 }
 
+/** A link to a run that a page shows as plain text. */
+interface TextLink {
+  readonly address: string;
+  /** The warning applies if no page shows the run. */
+  readonly warning: string;
+}
+
 export interface PageList {
   readonly environment: Environment;
   readonly pages: Page[];
@@ -33,6 +40,7 @@ export interface PageList {
   readonly warnings: string[];
   /** The diagrams of Markdown files that cannot be shown, each with its location and the cause. */
   readonly omittedDiagrams: string[];
+  readonly textLinks: TextLink[];
   readonly predictions: AskedPrediction[];
   /** The ids of the pages that show a recording. */
   readonly recordings: readonly string[];
@@ -71,6 +79,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     errors,
     warnings,
     omittedDiagrams: [],
+    textLinks: [],
     predictions: [],
     recordings,
     sources,

@@ -65,6 +65,11 @@ test.each([
     '<a title="href=x" href="https://example.org/?a&amp;b">a</a> <a href="javascript:x">b</a>',
     '<p><a href="https://example.org/?a&#38;b" rel="noreferrer">a</a> b</p>',
   ],
+  ['> [!NOTE]\r\n> a\r\n\r\n[!TIP]', '<blockquote><p>Note:<br>a</p></blockquote><p>[!TIP]</p>'],
+  [
+    'a[^1] b[^Б] `[^1]` [^a-z]\n\n[^1]: Gray.\n[^б]: *Page* 2.',
+    '<p>a[1] b[Б] <code>[^1]</code> [^a-z]</p><p>[1] Gray.<br>[б] <em>Page</em> 2.</p>',
+  ],
   ['- [ ] a\n- [x] b', '<ul><li><p>☐ a</p></li><li><p>☑ b</p></li></ul>'],
   [
     '$a*b*c$ costs $5 or $6\n\n$$\nx_1 \\\\ y_1\n$$',
@@ -258,4 +263,20 @@ test.each(['reply-lost', 'reply-lost.scenario.yaml'])('a block resolves %s as `e
   const own = 'club/reply-lost.scenario.yaml';
   expect([...(await build(block, { [own]: PLAIN })).sources.values()]).toEqual([own]);
   expect((await build(block.replace(name, `./${name}`))).omissions).toHaveLength(1);
+});
+
+describe('a link to a run inside other text', () => {
+  const LINK = '[it](p.scenario.yaml)';
+
+  test.each([`- [ ] Try ${LINK} or ${LINK}`, `**${LINK}**`, `| ${LINK} |\n| - |`])(
+    'has a warning: %s',
+    async (text) => {
+      const { warnings } = await build(`# A\n\n${text}`);
+      expect(warnings).toEqual([expect.stringContaining('line 3: The link to p.scenario.yaml becomes plain text')]);
+    },
+  );
+
+  test.each([LINK, '[it](./p.scenario.yaml)', BLOCK, PICTURE])('has no warning beside %s', async (diagram) => {
+    expect((await build(`Try ${LINK}.\n\n${diagram}`)).warnings).toEqual([]);
+  });
 });

@@ -4,6 +4,7 @@
  */
 import MarkdownIt from 'markdown-it';
 import type { Token } from 'markdown-it';
+import { keepFootnotes } from './github-markers';
 import { separateInsertedQuotes } from './quote-labels';
 
 /** Maximum nesting depth of quotes and lists. Deeper content is dropped. */
@@ -13,6 +14,7 @@ const FORMULA = /\$\$([^$]+)\$\$|(?<![\w$])\$([^$]+)\$(?![\w$])/y;
 
 const parser = new MarkdownIt({ html: true, linkify: true, maxNesting: MAX_NESTING });
 separateInsertedQuotes(parser);
+keepFootnotes(parser);
 parser.validateLink = () => true;
 // A file name such as `notes.md` would be read as a domain.
 parser.linkify.set({ fuzzyLink: false });

@@ -16,6 +16,7 @@ import { MAX_NESTING, parseMarkdown } from './markdown';
 import { asQuestion, continuesQuestion } from './questions';
 import { isPreformatted, visibleTokens } from './visible-tokens';
 import { FOLD_OPEN, withFolds } from './fold-tokens';
+import { labelAlertsAndFootnotes } from './github-markers';
 import { labelWikiLinks } from './wiki-links';
 
 /** Maximum number of characters parsed. A longer page is truncated, with a notice. */
@@ -43,6 +44,7 @@ export function readDocument(text: string, onBlock: Reader['onBlock']): NotePage
   return parsePage('', text, { keepsLink: () => true, onBlock }, (tokens, closedTags) => {
     const visible = visibleTokens(tokens, closedTags);
     labelWikiLinks(visible);
+    labelAlertsAndFootnotes(visible);
     return withFolds(visible, closedTags);
   });
 }

@@ -6,6 +6,7 @@
 import type { Token } from 'markdown-it';
 import type { Inline } from '../../rpc/messages';
 import { captionStartAt, isImage } from '../markdown/captions';
+import { labelAlertsAndFootnotes } from '../markdown/github-markers';
 import { closedTagsOf } from '../markdown/html-tags';
 import { readInline } from '../markdown/inline';
 import type { InlineContext } from '../markdown/inline';
@@ -58,6 +59,7 @@ export function shownLines(body: string): ShownLines {
   const parsed = parseMarkdown(markdown);
   parsed.forEach(numberLineBreaks);
   const tokens = unfoldedTokens(parsed, context.closedTags);
+  labelAlertsAndFootnotes(tokens);
   const lines: ShownLine[] = [];
   for (let at = 0; at < tokens.length; at++) {
     const token = tokens[at]!;

@@ -2,8 +2,10 @@
 import type { Problem } from '../../base/problem';
 import { MODELS } from '../../models/registry';
 import { slugOf } from '../../notes/markdown/anchors';
+import { hrefsOf } from '../../notes/markdown/links';
 import { parseBlock, resolveBlockRange } from '../../notes/user/block';
 import { pinNotes } from '../../notes/user/pins';
+import { runLinkOf } from '../../notes/user/run-link';
 import type { Block } from '../../rpc/messages';
 import { openDraft } from '../../scenario/edit/draft';
 import { bundledFallbackOf } from '../../scenario/parse/base-path';
@@ -21,6 +23,7 @@ import type { Environment, LoadedRun } from '../environment';
 import { paragraphHtml } from '../html/html';
 import { readDiagram, sourceNoticesOf } from './diagram-block';
 import type { DiagramBlock } from './diagram-block';
+import type { Leaf } from './leaves';
 import { readMarkdown } from './markdown-source';
 import type { MarkdownSource } from './markdown-source';
 import type { RunReference, Section } from './outline';
@@ -37,6 +40,7 @@ import { linkedEvent } from './linked-event';
 import { remarksIn } from '../../notes/user/inserted-remarks';
 
 const NO_STEP = 'The prediction is not asked, because its event is outside the diagram.';
+const LINK_ADVICE = 'To show its diagram, put the link in its own paragraph.';
 
 interface Document extends Pick<MarkdownSource, 'linesOf'> {
   readonly list: PageList;
@@ -92,9 +96,33 @@ export async function addMarkdown(
     list.warnings.push(`${locationOf(document, block)}: ${message}`);
   for (const section of sections) await addSection(document, section, section.title || name);
   await addDiagramsBefore(document, Infinity);
+  recordTextLinks(document, leaves, sections);
   const disclosure = `The export contains files from outside the folder of ${fileName}: ${[...outside].join(', ')}.`;
   list.warnings.push(...(outside.size > 0 ? [disclosure] : []), ...problems);
   return sections.find(({ title }) => title !== '')?.title ?? name;
+}
+
+/** Records the first link to each run that the document does not embed. */
+function recordTextLinks(document: Document, leaves: readonly Leaf[], sections: readonly Section[]): void {
+  const { list, file } = document;
+  const references = sections.flatMap(({ content }) => content).filter((each) => 'kind' in each);
+  const predictions = sections.flatMap((section) => section.predictions);
+  const handled = new Set([...references.map(runPathOf), ...predictions.map(({ path }) => path)]);
+  // A malformed prediction has its own warning, and must keep its link.
+  const malformed = new Set<Block>(questionProblems(leaves).map(({ block }) => block));
+  for (const { block } of leaves.filter((leaf) => !malformed.has(leaf.block))) {
+    for (const { path } of hrefsOf([block]).flatMap((href) => runLinkOf(href) ?? [])) {
+      if (handled.has(path)) continue;
+      handled.add(path);
+      const warning = `${locationOf(document, block)}: The link to ${path} becomes plain text. ${LINK_ADVICE}`;
+      try {
+        list.textLinks.push({ address: list.environment.linked(path, file), warning });
+      } catch (error) {
+        // A path without an address cannot become a diagram, so the advice does not apply.
+        if (!(error instanceof PageError)) throw error;
+      }
+    }
+  }
 }
 
 async function addSection(document: Document, section: Section, sectionTitle: string): Promise<void> {

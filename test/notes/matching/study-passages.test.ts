@@ -35,6 +35,13 @@ describe.each(LINE_ENDINGS)('with %s', (_name, ending) => {
     return { ...rest, html: blocksHtml(blocks) };
   }
 
+  test('a quotation has labels for an alert and a footnote', () => {
+    const markdown = '## Write skew\n\nBoth doctors leave.[^1]\n\n> [!NOTE]\n> Use a lock.\n\n[^1]: Gray.';
+    expect(quoted('isolation-write-skew', markdown).html).toBe(
+      '<p>Both doctors leave.[1]</p><p>Note:</p><p>Use a lock.</p><p>[1] Gray.</p>',
+    );
+  });
+
   describe('the order of passages', () => {
     const BOLD = 'Each doctor sees the other on call, and this **write skew** leaves the ward empty.';
     test.each([
