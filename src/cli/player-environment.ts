@@ -112,5 +112,5 @@ function withoutFolders(message: string, path: string): string {
 function whatIfRun(changed: Draft, name: string): LoadedRun {
   const opened = openDraft(whatIfText(changed, name), MODELS, changed.files);
   if (!opened.ok) throw new PageError(opened.message);
-  return { trace: runScenario(opened.draft.scenario).trace, draft: opened.draft, notes: [] };
+  return { trace: runScenario(opened.draft.scenario).trace, draft: opened.draft, notes: [], isWhatIf: true };
 }

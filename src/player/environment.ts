@@ -14,6 +14,8 @@ export interface LoadedRun {
   readonly notes: readonly PinnedNote[];
   /** Absent for a recording. */
   readonly draft?: Draft | undefined;
+  /** Whether `draft` is the generated text of a what-if, and not that of a file. */
+  readonly isWhatIf?: boolean;
   /** The results of *Why*, if the scenario cannot run on the thread of the export. */
   readonly experiments?: Experiments | undefined;
   /** What the reader of a recording assumed or omitted. */

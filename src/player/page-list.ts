@@ -187,9 +187,12 @@ function pageExperiments(id: string, { lesson, run }: Page): Page['experiments']
   return { buttons, choices: run.questions[0]?.id === undefined ? [] : choices };
 }
 
-/** Returns the warnings of a scenario's run, such as a fault without effect or a hidden verdict. */
-function runWarnings({ draft, trace }: LoadedRun, pageName: string): string[] {
-  const problems = draft === undefined ? [] : unmatchedProblems(draft.text, draft.scenario, trace);
+/**
+ * Returns the warnings of a scenario's run, such as a fault without effect or a hidden verdict. A what-if has none: its
+ * change may prevent a fault of the original, and its line numbers belong to no file.
+ */
+function runWarnings({ draft, trace, isWhatIf }: LoadedRun, pageName: string): string[] {
+  const problems = draft === undefined || isWhatIf === true ? [] : unmatchedProblems(draft.text, draft.scenario, trace);
   return problems
     .filter(({ severity }) => severity === 'warning')
     .map(({ line, message }) => `Scenario “${pageName}”, line ${line}: ${message}`);

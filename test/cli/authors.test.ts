@@ -60,3 +60,8 @@ also: { faults: [{ lose: { type: Commit, to: b, nth: 1 } }] }`,
   const hasVerdict = readFileSync(pathOf(`${isShown}.html`), 'utf8').includes('The task still commits.');
   expect([status, hasVerdict, warnings.length]).toEqual([0, isShown, isShown ? 0 : 2]);
 });
+
+test('an export does not warn about a fault that --set prevents', async () => {
+  const { status, err } = await faultline('export', 'commit-in-doubt', '--set', 'refuse=c', '--out', 'refused.html');
+  expect([status, err]).toEqual([0, expect.not.stringContaining('this fault')]);
+});

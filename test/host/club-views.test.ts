@@ -359,6 +359,17 @@ test('a what-if and its presentation have the notes of the equal variants, each 
   expect([html.includes('On the variant.'), html.includes('On the original.')]).toEqual([true, false]);
 });
 
+test('an export does not warn about a fault that its what-if prevents', async () => {
+  const setup = 'workload: [{ at: 50ms, client: alice, op: charge }]\nfaults: [{ lose: { type: Reply, nth: 1 } }]\n';
+  const window = openWindow({ 'mine.scenario.yaml': SCENARIO + setup });
+  await settled(window, window.execute('vscode.open', ORIGINAL));
+  await settled(window, window.execute('faultline.crashHere', { event: 1 }));
+  const target = Uri.file(`${FOLDER}/page.html`);
+  await settled(window, window.execute('faultline.exportPlayer', { uri: ORIGINAL, target }));
+  expect(window.disk.read(target).includes('crashes')).toBe(true);
+  expect(window.alerts.join()).not.toContain('matched no message');
+});
+
 test('a notes file that two variants show is counted once', async () => {
   const window = openWindow({
     'mine.scenario.yaml': SCENARIO,

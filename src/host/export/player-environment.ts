@@ -156,11 +156,12 @@ async function loadRun(
   const opened = openDraft(text, MODELS, (await loadScenarioFiles(uri, text))?.files);
   if (!opened.ok) throw new PageError(opened.message);
   const { draft } = opened;
-  if (draft.scenario.world.model.sources === undefined) return { trace, notes: all, draft };
+  const loaded = { trace, notes: all, draft, isWhatIf: whatIf !== undefined };
+  if (draft.scenario.world.model.sources === undefined) return loaded;
   checkLength(trace);
   const experiments = await runJob('experiments', { scenario: draft.scenario }, undefined, token);
   if (experiments === undefined) throw new CancellationError();
-  return { trace, notes: all, draft, experiments };
+  return { ...loaded, experiments };
 }
 
 async function readRun(host: Host, uri: Uri, token: CancellationToken): Promise<LiveRun> {
