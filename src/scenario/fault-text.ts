@@ -75,8 +75,8 @@ export function eventRuleText({ kind, type, name, node, nth = 1 }: EventRule): s
   return `the ${[ordinal(nth), kind, type ?? name].filter(Boolean).join(' ')}${node === undefined ? '' : ` on ${node}`}`;
 }
 
-function messageRuleText({ type, from, to, nth }: MessageRule): string {
-  const name = `${nth === undefined ? 'every' : `the ${ordinal(nth)}`} ${messageName(type)}`;
+export function messageRuleText({ type, from, to, nth }: MessageRule, noun = messageName(type)): string {
+  const name = `${nth === undefined ? 'every' : `the ${ordinal(nth)}`} ${noun}`;
   return filled(route(name, from, to === undefined ? [] : [to]));
 }
 

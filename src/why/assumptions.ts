@@ -46,7 +46,8 @@ function assumptionLines({ model, nodes }: WorldSpec, lost: readonly string[], c
     const { ifCrashed } = model.roles[nodes.find(({ id }) => id === node)!.role]!;
     return ifCrashed === undefined ? [] : `This model assumes that ${nodeText(node)} does not crash. ${ifCrashed}`;
   });
-  const arrival = `This model assumes that ${listText(types)} ${types.length > 1 ? 'arrive' : 'arrives'}.`;
+  const nouns = new Set(types.map((type) => `every ${model.messages[type]!.noun ?? type}`));
+  const arrival = `This model assumes that ${listText([...nouns], Infinity)} arrives.`;
   return [...(types.length === 0 ? [] : [`${arrival} ${model.ifLost}`]), ...new Set(crashes)];
 }
 

@@ -3,9 +3,10 @@
  * run without a violation may owe that to a fault or to its timing.
  */
 import { searchFaultText } from '../explore/faults/describe-fault';
+import type { SearchFault } from '../explore/faults/search-fault';
 import type { Goal } from '../explore/goal';
-import type { FaultSpec } from '../kernel/api/spec';
-import { faultText } from '../scenario/fault-text';
+import type { FaultSpec, WorldSpec } from '../kernel/api/spec';
+import { faultText, messageRuleText } from '../scenario/fault-text';
 import { endFaults } from '../scenario/run/faults-ended';
 import type { FaultEnd } from '../scenario/run/faults-ended';
 import type { Scenario } from '../scenario/scenario';
@@ -100,12 +101,20 @@ function* searchRecurrence({ scenario, trace }: Lab, goal: Goal): Generator<void
   const failure = yield* checkLuck(scenario, [goal], Math.min(MAX_SCHEDULES, SEARCH_EVENTS / trace.length));
   if (failure?.goal === undefined) return undefined;
   const { faults } = failure;
-  return faults.length === 0 ? 'with one fault fewer' : exampleCondition(faults.map(searchFaultText));
+  return faults.length === 0 ? 'with one fault fewer' : exampleCondition(faults, scenario.world);
 }
 
 /** The duration of a fault is not minimized, so it must not read as a threshold. */
-function exampleCondition(faults: readonly string[]): string {
-  return `if, for example, ${faults.join(', and ')}`;
+function exampleCondition(faults: readonly SearchFault[], world: WorldSpec): string {
+  return `if, for example, ${faults.map((fault) => exampleText(fault, world)).join(', and ')}`;
+}
+
+/** Names a message by the noun of its captions. An ordinal counts one type, so a noun of several types is not used. */
+function exampleText(fault: SearchFault, { model: { messages } }: WorldSpec): string {
+  if (!('type' in fault) || fault.type === undefined) return searchFaultText(fault);
+  const noun = messages[fault.type]?.noun;
+  const isUnique = Object.values(messages).filter((each) => each.noun === noun).length === 1;
+  return faultText(fault, { message: isUnique ? messageRuleText(fault, noun) : undefined });
 }
 
 /** Background work, such as read repair, may only win a race. It sends several messages, so one fault can't show that. */
@@ -119,7 +128,7 @@ function* delayMessages(lab: Lab, goal: Goal, types: readonly string[]): Generat
     const world = { ...scenario.world, faults: [...scenario.world.faults, fault] };
     const trial = yield* lab.run(world);
     if (trial !== undefined && violationsIn({ scenario, trace: trial.trace }).some(({ id }) => id === goal.id))
-      return exampleCondition([faultText(fault)]);
+      return exampleCondition([fault], world);
   }
   return undefined;
 }

@@ -6,7 +6,7 @@ import { eventCaption } from '../trace/labels/caption';
 import { captionPhraseOf } from '../trace/labels/phrases';
 import { filled, literal, skeletonOf, template } from '../trace/labels/template';
 import type { Template } from '../trace/labels/template';
-import { nodeText, startsWithVerb } from '../trace/labels/wording';
+import { nodeText, pluralVerb, startsWithVerb } from '../trace/labels/wording';
 import { find } from '../trace/match';
 import type { EventRule } from '../trace/match';
 import { kindOf, nodeOf } from '../trace/trace';
@@ -84,7 +84,15 @@ function captionedStep(trace: Trace, event: number): MissingStep | undefined {
 }
 
 export function missingStepText({ node, predicate, isCompound }: MissingStep): string {
+  // “Never … again” would mean that the node stops permanently, but it only omits one repetition.
+  const repeated = isCompound ? null : /^(?!is |can(?:not|’t) )(\S+)(.* again)$/.exec(predicate);
+  if (repeated !== null) return `${nodeText(node)} does not ${pluralVerb(repeated[1]!)}${repeated[2]}`;
   return `${nodeText(node)} never ${isCompound ? 'reaches the step in which it ' : ''}${predicate}`;
+}
+
+/** Whether the step only receives a message, and so is no work of its node. */
+export function isReceipt({ predicate }: MissingStep): boolean {
+  return /^(?:gets|receives) /.test(predicate);
 }
 
 function isRunning({ roles }: Milestones, node: string): boolean {

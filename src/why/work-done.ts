@@ -92,6 +92,13 @@ export function skippedCrash(run: Run, original: Run): MissingStep | undefined {
   return stepBeforeCrash(fault.node, fault.event, run.trace, original.trace);
 }
 
+/** Returns the node of an untriggered crash, unless another fault crashes it. */
+export function survivingNode(untriggered: FaultSpec | undefined, trace: Trace): string | undefined {
+  if (untriggered?.kind !== 'crash') return undefined;
+  const { node } = untriggered;
+  return find(trace, { kind: 'crash', node }) < 0 ? node : undefined;
+}
+
 /** Compares the first crash of each node that has a triggered crash in both scenarios. */
 export function movedCrash(run: Run, original: Run): MovedCrash | undefined {
   const oldNodes = nodesWithTriggeredCrash(original);

@@ -171,7 +171,7 @@ it.each(quarterOf(ASSUME_DELIVERY))(
     const lossy = withFaults(scenario, faults);
     const { trace, broken } = tryRun(lossy, [], [goal!]);
     const { assumptions } = runToEnd(findCauses(createLab(lossy, trace), violationAt(lossy, trace, broken!.event)));
-    expect(assumptions).toEqual([expect.stringMatching(/^This model assumes that \w+ arrives/)]);
+    expect(assumptions).toEqual([expect.stringMatching(/^This model assumes that every (?:(?! and )[\w -])+ arrives/)]);
   },
 );
 

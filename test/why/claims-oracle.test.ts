@@ -38,7 +38,7 @@ test.each([...quarterOf(pathScenarios()), 'two-channels-linearizable'])(
       const trial = await tryWhatIf(original, gesture);
       const step =
         /(?:^|\. )((?:The )?\S+) never (?:reaches the step in which it )?((?!decide|starts?[.,])[^.,]*)/.exec(
-          trial?.text ?? '',
+          trial?.text.replace(/does not (\w+)(?=[^.,]* again)/, 'never $1s') ?? '',
         );
       if (trial === undefined || step === null) continue;
       const claim = `${step[1]} ${step[2]}`.toLowerCase();

@@ -149,12 +149,13 @@ test('a continuation that reaches its limit names the simulated time', async () 
 test('a broken assumption is named without a violation, also if the receiver is down', async () => {
   const lost = await changeMessage('rebalance-partitions', 'Keys', 'node-1');
   const down = await change('rebalance-partitions', { do: 'crash', node: 'node-4', atUs: 11_000 });
-  for (const { assumptions } of [lost, down]) expect(assumptions[0]).toMatch(/^This model assumes that Keys arrives\./);
+  for (const { assumptions } of [lost, down])
+    expect(assumptions[0]).toMatch(/^This model assumes that every batch of keys arrives\./);
 });
 
 test('a broken assumption is named although the inherited verdict still applies', async () => {
   const { assumptions } = await changeMessage('report-blocks-writer', 'Commit', 'bob');
-  expect(assumptions[0]).toMatch(/^This model assumes that Commit arrives\./);
+  expect(assumptions[0]).toMatch(/^This model assumes that every commit request arrives\./);
 });
 
 test('the new violation is chosen over the old one', async () => {

@@ -85,7 +85,7 @@ describe('a violation of linearizability', () => {
 
   test('is not fixed by read repair', async () => {
     const { text, run } = await change('quorum-not-linearizable', param('repair', true));
-    expect(text).toMatch(/^This run avoids the violation, but it recurs if, for example, every Repair is delayed/);
+    expect(text).toMatch(/^This run avoids the violation, but it recurs if, for example, every read repair is delayed/);
     expect(sentenceOf(run.trace)?.kind).toBe('neutral');
     expect(explain(fixture('repair-too-late'))).toContain('Read repair in the background is not enough.');
   });

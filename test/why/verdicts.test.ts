@@ -108,6 +108,20 @@ test.for([
   expect(shownIn(run.trace)).toEqual(shownIn((await openBundled(other)).run.trace));
 });
 
+test.for<readonly [id: string, text: RegExp, change: Change]>([
+  ['commit-in-doubt', /hides the original failure: tm does not crash in this run\.$/, lose({ type: 'Prepare' })],
+  ['commit-in-doubt', /hides the original failure\.$/, crash('tm', 1)],
+  ['isolation-write-skew', /assumes that every response arrives\./, lose({ type: 'Done' })],
+  ['reply-lost', /The shop does not charge alice 10 again\./, lose({ type: 'Charge' })],
+  ['timeout-short', /^Both nodes are suspected\./, crash('node-2', 1)],
+  ['frame-lost-tcp', /frames 1, 2, 3\. This happens because bob crashes\.$/, crash('bob', 25)],
+  ['frame-lost-tcp', /^TCP has not played frames 2, 3\./, crash('bob', 59)],
+  ['frame-lost-tcp', /^bob has played frames 1, 2, 3, but has lost that state\./, crash('bob', 290)],
+])('the verdict after a fault in %s matches %s', async ([id, text, change]) => {
+  const { run } = await apply(await openBundled(id), change);
+  expect(sentenceOf(run.trace)!.text).toMatch(text);
+});
+
 test('the highlight marks a fault only if it changes the result', async () => {
   const original = await openBundled('raft-election');
   const marked = async (change: Change): Promise<string[]> => {

@@ -138,7 +138,7 @@ test('a blocked two-phase commit stays a violation', () => {
 
 test('Why names a broken assumption first, and offers no remedy that the run has', () => {
   const lines = whyOf('generals-four-lieutenant-lies', { kind: 'lose', type: 'Order', to: 'lieutenant-1', nth: 1 });
-  expect(lines[0]).toMatch(/^This model assumes that Order arrives\. \w/);
+  expect(lines[0]).toMatch(/^This model assumes that every order arrives\. \w/);
   expect(lines.join('\n')).not.toContain('three generals');
 });
 

@@ -297,6 +297,20 @@ function unplayedFrames(view: WorldView, transport: Transport): number[] {
   return [...view.observe(history).spoken.keys()].filter((frame) => !played.has(frame));
 }
 
+function framesText(frames: readonly number[]): string {
+  return `frame${frames.length === 1 ? '' : 's'} ${frames.join(', ')}`;
+}
+
+/** A crash erases the listener's state, so `missing` can include frames that it played before the crash. */
+function unplayedText(view: WorldView, transport: Transport, missing: readonly number[]): string {
+  const played = new Set(view.observe(history).played[transport].map(({ frame }) => frame));
+  const unplayed = missing.filter((frame) => !played.has(frame));
+  if (unplayed.length === 0)
+    return `${listenerNode(view).id} has played ${framesText(missing)}, but has lost that state`;
+  // TCP retransmits a frame, so it may still play it.
+  return `${transport === 'tcp' ? 'TCP has not played' : 'UDP never plays'} ${framesText(unplayed)}`;
+}
+
 const nothingLost: Invariant = {
   id: 'nothing-lost',
   summary: 'At the end of the call, every frame has been played.',
@@ -309,14 +323,12 @@ const nothingLost: Invariant = {
     for (const transport of activeTransports(view)) {
       const lost = unplayedFrames(view, transport);
       if (lost.length === 0) continue;
-      const frames = `frame${lost.length === 1 ? '' : 's'} ${lost.join(', ')}`;
       return {
         detail:
           `${transport}: ${lost.length === 1 ? `frame ${lost[0]!} was` : `frames ${lost.join(', ')} were`} never ` +
           'played',
-        // TCP retransmits a frame, so it may still play it.
-        text: transport === 'tcp' ? `TCP has not played ${frames}` : `UDP never plays ${frames}`,
-        transcript: `${transport.toUpperCase()} never plays ${frames}`,
+        text: unplayedText(view, transport, lost),
+        transcript: `${transport.toUpperCase()} never plays ${framesText(lost)}`,
         events: lost.map((frame) => spoken.get(frame)!.event),
       };
     }

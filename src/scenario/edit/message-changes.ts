@@ -1,5 +1,6 @@
 /** Converts gestures on messages into changes of the scenario's faults. */
 import type { FaultSpec } from '../../kernel/api/spec';
+import { nodeText } from '../../trace/labels/wording';
 import { KIND } from '../../trace/trace';
 import type { EventDetails, Trace } from '../../trace/trace';
 import { durationLiteral } from '../schema/units';
@@ -57,8 +58,10 @@ export function ownDelayUs(draft: Draft, trace: Trace, event: number): number {
 
 function lose(draft: Draft, trace: Trace, message: Message): Change | Refusal {
   const reason = lossReason(trace, message);
+  if (reason === 'receiver-down')
+    return refuse('lost', `this message is already lost, because ${nodeText(message.to)} is down`);
   if (reason !== undefined && reason !== 'in-flight')
-    return refuse('lost', `this ${message.type} is lost already (${reason})`);
+    return refuse('lost', `this message is already lost (${reason.replace('-', ' ')})`);
   const { faults } = draft.scenario.world;
   const kinds = faultsOn(trace, message, faults).map((index) => faults[index]!.kind);
   if (kinds.includes('lose')) return refuse('lost', `a fault loses this ${message.type} already`);

@@ -140,6 +140,12 @@ function coversLuck(
   return luck === LUCK && /\bthis time\b/i.test(sentence.text);
 }
 
+/** A run that skips the scenario's crash would otherwise seem to tolerate it. */
+function hiddenFailureText({ survivingNode }: ObservedOutcome): string {
+  const reason = survivingNode === undefined ? '' : `: ${nodeText(survivingNode)} does not crash in this run`;
+  return `This only hides the original failure${reason}`;
+}
+
 function luckText(
   outcome: ObservedOutcome,
   judgement: Judgement,
@@ -155,7 +161,7 @@ function luckText(
     // If errors are a part of the failure, more errors do not hide it.
     const oldErrors = failedOperations(milestones).filter(({ status }) => status === 'fail').length;
     if (oldErrors > 0 && outcome.failures.some(({ count }) => count > oldErrors)) return undefined;
-    if (writtenKind === 'failure' || writtenKind === undefined) return 'This only hides the original failure';
+    if (writtenKind === 'failure' || writtenKind === undefined) return hiddenFailureText(outcome);
   }
   const isGone = safety.kind === 'avoided' || safety.kind === 'gone';
   // A run that a fault has harmed is not lucky.

@@ -6,6 +6,8 @@ import { isReadOperation } from '../../scenario/run/operation-wording';
 import { nodeText } from '../../trace/labels/wording';
 import type { Cause } from '../added-faults';
 import { LINEARIZABLE } from '../checkers';
+import { isReceipt } from '../missing-step';
+import type { MissingStep } from '../missing-step';
 import type { Baseline } from './baseline';
 import type { Clauses } from './clauses';
 import { differencesOf, isTime } from './clients';
@@ -57,9 +59,8 @@ function failureWording(facts: Facts, failure: Result): Wording {
   const { run, baseline, impact, cause, violation } = facts;
   const isNew =
     violation === undefined ? baseline.writtenKind !== 'failure' : !baseline.violated.includes(violation.id);
-  // A step that is missing while a node is down may follow the recovery.
-  const lasting = violation?.faultEnd?.holdsAgain === true ? { ...impact, missingStep: undefined } : impact;
-  const [change = slowerOrFaster(facts), ...others] = changedResults(run.trace, lasting, cause ? 'caused' : 'changed');
+  const relevant = { ...impact, missingStep: stepBesideFailure(facts) };
+  const [change = slowerOrFaster(facts), ...others] = changedResults(run.trace, relevant, cause ? 'caused' : 'changed');
   const news = repeatsViolation(facts) ? undefined : change;
   const clauses = [
     failure.text,
@@ -70,6 +71,13 @@ function failureWording(facts: Facts, failure: Result): Wording {
     remainingError(impact)?.text,
   ];
   return { clauses, result: failure, isCaused: isNew };
+}
+
+function stepBesideFailure({ impact: { missingStep }, violation }: Facts): MissingStep | undefined {
+  // A step that is missing while a node is down may follow the recovery.
+  if (missingStep === undefined || violation?.faultEnd?.holdsAgain === true) return undefined;
+  // A missing receipt only restates the fault, and would replace the clause that relates the fault to the violation.
+  return violation !== undefined && isReceipt(missingStep) ? undefined : missingStep;
 }
 
 /** Without this remark, another violation would be taken for the original one. */

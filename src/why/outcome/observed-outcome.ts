@@ -47,6 +47,8 @@ export interface ObservedOutcome extends Partial<JudgedChange> {
   readonly sequel: Milestones['operations' | 'roles'][number] | undefined;
   /** The first fault of both scenarios whose message or triggering event only the earlier run has. */
   readonly untriggered: FaultSpec | undefined;
+  /** The node that stays up because `untriggered` is its crash. */
+  readonly survivingNode?: string | undefined;
   readonly movedCrash: MovedCrash | undefined;
   /** A write with constant arguments, which follows a read of its client. */
   readonly scripted: Operation | undefined;

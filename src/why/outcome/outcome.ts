@@ -9,7 +9,7 @@ import type { Lab } from '../experiment';
 import type { FaultEffect } from '../fault-effect';
 import { findMissingStep } from '../missing-step';
 import { violationsIn, writtenVerdict } from '../property';
-import { movedCrash, skippedCrash, untriggeredFault } from '../work-done';
+import { movedCrash, skippedCrash, survivingNode, untriggeredFault } from '../work-done';
 import { baselineOf } from './baseline';
 import { doubtsAbout, onlyAddsFaults } from './change';
 import { warningsOf } from './clauses';
@@ -100,6 +100,7 @@ function withJudgement(
     ...outcome,
     isProtected,
     isUserCode,
+    survivingNode: survivingNode(outcome.untriggered, run.trace),
     otherRecovery: ruleRecovery(run, rule) === undefined ? recoveriesOf(run.trace)[0]?.text : undefined,
     lacksRemedy: hasRemedy && !isProtected,
     isTradeOff: tradeOffChoices(world, baseline).length > 0,

@@ -41,10 +41,16 @@ describe('rule that identifies a message', () => {
 });
 
 describe('losing, duplicating and undoing', () => {
+  it('names the crashed receiver of a message that is already lost', () => {
+    const down = chatFixture('faults:', '  - crash: { node: room1, at: 1ms }');
+    const event = down.event({ kind: 'lose', type: 'Say' });
+    expect(down.lines({ do: 'lose', event })).toBe('this message is already lost, because room1 is down');
+  });
+
   it('rejects losing or delaying a message that is already lost', () => {
     const lost = chatFixture('faults:', '  - lose: { type: Say, nth: 2 }');
     const event = lost.event({ kind: 'lose', type: 'Say' });
-    expect(lost.lines({ do: 'lose', event })).toBe('this Say is lost already (dropped)');
+    expect(lost.lines({ do: 'lose', event })).toBe('this message is already lost (dropped)');
     expect(lost.lines({ do: 'delay', event, byUs: 1_000 })).toBe('this Say is lost (dropped) however long it takes');
     expect(lost.lines({ do: 'arrive', event, atUs: 90_000 })).toBe(
       'this Say does not arrive; remove the fault that loses it first',

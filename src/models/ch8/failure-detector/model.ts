@@ -86,6 +86,11 @@ const sentOnce: Invariant = {
   },
 };
 
+function allNodesText(count: number): string {
+  if (count === 1) return 'the only node is';
+  return count === 2 ? 'both nodes are' : `all ${count} nodes are`;
+}
+
 const someNodeLeft: Invariant = {
   id: 'some-node-left',
   held: 'the nodes are never all suspected while one is running',
@@ -100,6 +105,7 @@ const someNodeLeft: Invariant = {
     if (suspectedIn(view).length < nodes.length || !nodes.some(({ up }) => up)) return undefined;
     return {
       detail: `all ${nodes.length} nodes are suspected`,
+      text: `${allNodesText(nodes.length)} suspected`,
       events: view.changes(dispatcherOf(view).id, 'suspected').slice(-nodes.length),
     };
   },
