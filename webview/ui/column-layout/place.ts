@@ -93,20 +93,10 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     if (widthPx === 0) return;
     setLength('--column-width', widthPx);
     const size = `${widthPx} ${window.innerHeight}`;
-    if (measured?.size !== size) measured = { size, textPx: fitTexts(column, content!.texts()) };
-    const textPx = Math.min(measured.textPx, MAX_TEXT_SHARE * heightPx);
-    const linePx = parseFloat(getComputedStyle(column).lineHeight);
-    const notePx = Math.max(MIN_NOTE.lines * linePx, MIN_NOTE.share * heightPx);
-    const passagePx = content!.hasPassage === true ? PASSAGE_LINES * linePx : 0;
     const figurePx = part('.column-figure').offsetHeight;
-    const roomPx = Math.min(figurePx, heightPx - textPx - passagePx - notePx);
-    const hasRoom = roomPx >= Math.min(figurePx, MIN_FIGURE_PX);
-    // An ending has no chapter note, so it can have room for a figure that the steps leave out of view.
-    const fallbackPx = isEnding ? Math.min(figurePx, heightPx) : 0;
     const endingKey = isEnding && figurePx > 0 ? `${content!.key} ${size}` : undefined;
     const heldTop = holdEndingPlace(endingKey);
-    setLength('--text-height', Math.round(textPx));
-    const figureTop = heldTop ?? fitNoteAbove(Math.round(heightPx - (hasRoom ? roomPx : fallbackPx)));
+    const figureTop = heldTop ?? findFigureTop(size, heightPx, figurePx);
     setLength('--figure-top', figureTop);
     setLength('--figure-bottom', heightPx - figureTop - figurePx);
     // A rounded height would move a held figure.
@@ -117,6 +107,22 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     if (heldTop !== undefined) return;
     setLength('--ending-height', isEnding && overlaps ? sheetPx + figurePx : 0);
     if (endingKey !== undefined) recordEndingPlace(endingKey, overlaps ? sheetPx : figureTop);
+  }
+
+  /** Each change of a control gives a new run, so an ending measures the texts of the steps only to place a figure. */
+  function findFigureTop(size: string, heightPx: number, figurePx: number): number {
+    if (isEnding && figurePx === 0) return heightPx;
+    if (measured?.size !== size) measured = { size, textPx: fitTexts(column, content!.texts()) };
+    const textPx = Math.min(measured.textPx, MAX_TEXT_SHARE * heightPx);
+    const linePx = parseFloat(getComputedStyle(column).lineHeight);
+    const notePx = Math.max(MIN_NOTE.lines * linePx, MIN_NOTE.share * heightPx);
+    const passagePx = content!.hasPassage === true ? PASSAGE_LINES * linePx : 0;
+    const roomPx = Math.min(figurePx, heightPx - textPx - passagePx - notePx);
+    const hasRoom = roomPx >= Math.min(figurePx, MIN_FIGURE_PX);
+    // An ending has no chapter note, so it can have room for a figure that the steps leave out of view.
+    const fallbackPx = isEnding ? Math.min(figurePx, heightPx) : 0;
+    setLength('--text-height', Math.round(textPx));
+    return fitNoteAbove(Math.round(heightPx - (hasRoom ? roomPx : fallbackPx)));
   }
 
   /** Shortens the chapter note, and returns the figure's top. Only an introduction moves the figure down. */
