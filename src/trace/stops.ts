@@ -67,9 +67,18 @@ export interface Script<N, Q> {
   readonly result?: Pick<Sentence, 'event' | 'highlight'> | undefined;
 }
 
+/** The ending of a run without a rule. */
+export interface ResultText<N> {
+  readonly kind: 'result';
+  /** The step of the result. */
+  readonly step: number;
+  /** The author's notes on that step, which replace the generated caption. */
+  readonly notes: readonly ScriptNote<N>[];
+}
+
 export type StopText<N, Q> =
   | { readonly kind: 'introduction' | 'caption' | 'ending' }
-  | { readonly kind: 'result'; readonly step: number }
+  | ResultText<N>
   | ScriptNote<N>
   | (ScriptQuestion<Q> & { readonly kind: 'question' });
 
@@ -124,6 +133,12 @@ export function coversStep<N>(note: ScriptNote<N>, step: number): boolean {
 /** Whether a stop is the ending of a run that has no rule. */
 export function isResultStop<N, Q>({ texts }: Stop<N, Q>): boolean {
   return texts.some(({ kind }) => kind === 'result');
+}
+
+/** Omits the notes on a range or on the whole run, because their subject is not the result. */
+export function resultNotesOf<N, Q>({ notes, resultStep }: Script<N, Q>): ScriptNote<N>[] {
+  const pinned = notes.filter(({ kind, isGeneral }) => kind === 'note' && isGeneral !== true);
+  return pinned.filter(({ step, lastStep = step }) => step === resultStep && lastStep === step);
 }
 
 /** Describes any place, also a step between two stops. `event` is its current event. No picture depends on an answer. */
@@ -281,8 +296,9 @@ function plainStops<N, Q>(script: Script<N, Q>, content: StepContent<N, Q>): Sto
   if (!isLast) return [...predictions, stop, ...laterQuestions];
   if (script.ending !== 'result' || script.resultStep === undefined)
     return [...predictions, ...laterQuestions, { ...stop, key: END_KEY }];
+  const result: ResultText<N> = { kind: 'result', step: script.resultStep, notes: resultNotesOf(script) };
   // A note that a reader adds at the ending is pinned to the last step, so the ending shows its cards too.
-  const ending: Stop<N, Q> = { step, key: END_KEY, texts: [{ kind: 'result', step: script.resultStep }, ...cards] };
+  const ending: Stop<N, Q> = { step, key: END_KEY, texts: [result, ...cards] };
   return [...predictions, stop, ...laterQuestions, ending];
 }
 
@@ -301,7 +317,8 @@ function highlightOf<N, Q>(
   result: Script<N, Q>['result'],
 ): StepHighlight {
   const notes = texts.filter((text) => 'note' in text);
-  const written = texts.flatMap((text) => ('highlight' in text ? (text.highlight ?? []) : []));
+  const repeated = texts.flatMap((text) => (text.kind === 'result' ? text.notes : []));
+  const written = [...texts, ...repeated].flatMap((text) => ('highlight' in text ? (text.highlight ?? []) : []));
   if (result?.highlight !== undefined || texts.some(({ kind }) => kind === 'ending' || kind === 'result')) {
     const cause: Highlight = result?.highlight ?? { events: result === undefined ? [] : [result.event] };
     return { ...mergeHighlights([cause, ...written]), phrase: cause.phrase, current, isCause: true };

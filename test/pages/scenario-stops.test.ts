@@ -131,23 +131,26 @@ test('a lesson shows the readers’ notes on a lane and on the whole run only at
   expect([played.slice(0, -1).flat(), played.at(-1)]).toEqual([[], texts]);
 });
 
-test.each(['quorum-too-small', 'two-centres-count', 'paxos-stable-storage'])(
-  '%s ends at its result in both views',
-  async (id) => {
-    const { text } = bundledSide(id);
-    const { sentence } = await openEditor(text);
-    await openPlayer(text);
-    const [last, ending] = (await read(view.page, EDITOR)).slice(-2);
-    const played = (await read(player, PLAYER)).at(-1)!;
-    await view.screenshot(`result-${id}`);
-    expect([last!.step, ending!.step]).toEqual([last!.stepCount, last!.stepCount]);
-    expect(ending!.highlighted).not.toBe(last!.highlighted);
-    expect(ending!.result).toBe(sentence!.text);
-    const { step, highlighted, phrases, result } = ending!;
-    expect(played).toMatchObject({ step, highlighted, phrases, result, text: ending!.text });
-    expect(await view.errors()).toEqual([]);
-  },
-);
+test.each([
+  ['quorum-too-small', 'The read returns after one response'],
+  ['two-centres-count', 'one write replaced the other'],
+  ['paxos-stable-storage', 'The promise from a2'],
+  ['kafka-isr-shrinks-and-grows', 'broker-1 commits “tea”'],
+])('%s ends at its result in both views', async (id, words) => {
+  const { text } = bundledSide(id);
+  const { sentence } = await openEditor(text);
+  await openPlayer(text);
+  const [last, ending] = (await read(view.page, EDITOR)).slice(-2);
+  const played = (await read(player, PLAYER)).at(-1)!;
+  await view.screenshot(`result-${id}`);
+  expect([last!.step, ending!.step]).toEqual([last!.stepCount, last!.stepCount]);
+  expect(ending!.highlighted).not.toBe(last!.highlighted);
+  expect(ending!.text).toContain(words);
+  expect(ending!.result).toBe(sentence!.text);
+  const { step, highlighted, phrases, result } = ending!;
+  expect(played).toMatchObject({ step, highlighted, phrases, result, text: ending!.text });
+  expect(await view.errors()).toEqual([]);
+});
 
 test.each([
   ['a bundled model', {}],

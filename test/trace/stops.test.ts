@@ -150,6 +150,18 @@ test('without a rule, the last step marks its own event, and the next move marks
   expect(places.map((place) => describeStop(script, place, 9).highlight.events)).toEqual([[9], [4]]);
 });
 
+test('the ending repeats only the author’s notes on the step of the result, and marks their subject', () => {
+  const own = note(2, { highlight: { events: [3] } });
+  const others = [note(1, { lastStep: 2 }), note(2, { lastStep: 3 }), note(2, { isGeneral: true }), card(2), note(3)];
+  const script = lesson(
+    {},
+    { ...SHORT, ending: 'result', resultStep: 2, result: { event: 4 }, notes: [own, ...others] },
+  );
+  const { texts, highlight } = describeStop(script, { step: 3, key: 'end' }, 9);
+  expect(texts).toEqual([{ kind: 'result', step: 2, notes: [own] }]);
+  expect(highlight.events.toSorted()).toEqual([3, 4]);
+});
+
 test('a move from between two stops ends at the adjacent stop', () => {
   expect(([-1, 1] as const).map((by) => adjacentStop(lesson({}), { step: 4 }, by)?.step)).toEqual([2, 6]);
 });

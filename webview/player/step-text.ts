@@ -9,10 +9,10 @@ import type { OpenRun } from '../../src/player/run/open-run';
 import { captionSourceOf } from '../../src/trace/labels/caption';
 import { resultCaption } from '../../src/trace/labels/result-caption';
 import { END_KEY } from '../../src/trace/stops';
-import type { ScriptQuestion, StopDescription, StopText } from '../../src/trace/stops';
+import type { ResultText, ScriptQuestion, StopDescription, StopText } from '../../src/trace/stops';
 import { KIND } from '../../src/trace/trace';
 import { withInlineMarkup } from '../ui/text/inline-markup';
-import { resultTemplate, ruleTemplate } from '../ui/lesson/lesson-ending';
+import { notedResultTemplate, resultTemplate, ruleTemplate } from '../ui/lesson/lesson-ending';
 import { choiceRunTemplate, questionTemplate } from '../ui/lesson/question';
 import { htmlWithWholeNames, withWholeNames } from '../ui/text/whole-names';
 import { choiceRunsOf, questionTextOf } from './experiments';
@@ -42,7 +42,7 @@ function textTemplate({ lesson }: Page, open: OpenRun, step: number, text: StopT
   if ('note' in text) return noteTemplate(text.note);
   if (text.kind === 'question') return nothing;
   if (text.kind === 'caption') return captionTemplate(open, step);
-  if (text.kind === 'result') return resultPart(open, text.step);
+  if (text.kind === 'result') return resultPart(open, text);
   return html`<p class="p-introduction">${withInlineMarkup(lesson!.introduction)}</p>`;
 }
 
@@ -51,7 +51,9 @@ function endingTemplate({ shownChoice }: Player, { lesson, run }: Page): Templat
   return choiceRunTemplate(questionTextOf(run!.questions[0]!), shownChoice, proseTemplate);
 }
 
-function resultPart({ run, scene, steps, trace }: OpenRun, step: number): TemplateResult {
+function resultPart({ run, scene, steps, trace }: OpenRun, { step, notes }: ResultText<Note>): TemplateResult {
+  const written = notes.map(({ note }) => noteTemplate(note));
+  if (written.length > 0) return html`<div class="p-caption">${notedResultTemplate(step, written)}</div>`;
   const noted = run.notes.map(({ event }) => event);
   const caption = resultCaption(captionSourceOf(trace, noted), steps[step]!.events, shownSentence(scene)!);
   return html`<div class="p-caption">${resultTemplate(step, caption)}</div>`;

@@ -19,7 +19,7 @@ import {
   stepSentence,
 } from '../store/steps/step-caption';
 import { stepPosition } from '../store/steps/step-position';
-import { currentStop, shownNotes } from '../store/steps/stops';
+import { currentStop, resultNotes, shownNotes } from '../store/steps/stops';
 import type { Run, Store } from '../store/store';
 import { blocksText, withFullStop } from '../ui/text/blocks-text';
 import { spokenEnding } from '../ui/lesson/lesson-ending';
@@ -43,7 +43,10 @@ export function stepAnnouncement(store: Store, run: Run, { hasPosition }: { read
 function spokenResult(store: Store, run: Run): string[] {
   const { event, text } = shownSentence(run)!;
   const heading = resultHeading(stepPosition(store, event).row - 1);
-  return [`${heading}.`, captionOfResult(store, run), `Verdict: ${withFullStop(text)}`].filter((part) => part !== '');
+  const notes = resultNotes(store, run).map(spokenNote);
+  return [`${heading}.`, captionOfResult(store, run), ...notes, `Verdict: ${withFullStop(text)}`].filter(
+    (part) => part !== '',
+  );
 }
 
 function lessonTexts(store: Store, run: Run): string[] {

@@ -12,10 +12,10 @@ import { KIND } from '../../../src/trace/trace';
 import { hasResultStop, isAtResult } from '../../store/steps/lesson';
 import { captionOf, captionOfResult, currentCaption, knownEvents } from '../../store/steps/step-caption';
 import { stepPosition } from '../../store/steps/step-position';
-import { shownNotes } from '../../store/steps/stops';
+import { resultNotes, shownNotes } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
-import { resultTemplate } from '../../ui/lesson/lesson-ending';
+import { notedResultTemplate, resultTemplate } from '../../ui/lesson/lesson-ending';
 import type { Why } from '../causality/why';
 import { isScenarioNote, notesAt } from '../../store/steps/step-notes';
 import { noteText } from './pinned-notes';
@@ -66,7 +66,10 @@ export function createStepText(store: Store, why: Why): StepText {
     },
     render(run, widthPx, areaHeightPx) {
       if (scrolledAt !== undefined && scrolledAt !== store.step) [words.scrollTop, scrolledAt] = [0, undefined];
-      render(isAtResult(store) ? resultText(store, run) : textTemplate(currentText(store, run), element), words);
+      render(
+        isAtResult(store) ? resultText(store, run, element) : textTemplate(currentText(store, run), element),
+        words,
+      );
       render(actionsTemplate(run), actions);
       reserveHeight(run, widthPx, areaHeightPx);
     },
@@ -111,7 +114,7 @@ export function createStepText(store: Store, why: Why): StepText {
     const texts = longest([opening, ...(hasCaptions ? allTexts(run) : notedTexts(run))]).map((text) =>
       textTemplate(text, element),
     );
-    if (hasCaptions && hasResultStop(store)) texts.push(resultText(store, run));
+    if (hasCaptions && hasResultStop(store)) texts.push(resultText(store, run, element));
     const probe = document.createElement('div');
     probe.className = 'words probe';
     probe.style.maxHeight = 'none';
@@ -171,8 +174,10 @@ export function shownCaption(store: Store, run: Run): string {
   return others.length > 0 ? captionOf(run, others) : caption;
 }
 
-export function resultText(store: Store, run: Run): TemplateResult {
+export function resultText(store: Store, run: Run, source: HTMLElement): TemplateResult {
   const { row } = stepPosition(store, shownSentence(run)!.event);
+  const notes = resultNotes(store, run);
+  if (notes.length > 0) return notedResultTemplate(row - 1, textTemplate(notes, source));
   return resultTemplate(row - 1, truncatedLine(captionOfResult(store, run), MAX_CAPTION_CHARS));
 }
 

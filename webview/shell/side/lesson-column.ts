@@ -163,7 +163,7 @@ export function createLessonColumn(
     return lessonText(run, texts, {
       source: side,
       caption,
-      result: () => resultText(store, run),
+      result: () => resultText(store, run, side),
       choose: visit.choose,
       runs: choiceRuns(run),
     });

@@ -12,6 +12,7 @@ import {
   NO_CHOICE,
   adjacentStop,
   describeStop,
+  resultNotesOf,
   scriptNoteOf,
   stopBeforeNextStep,
   stopOfCards,
@@ -73,6 +74,11 @@ export function canStepForward(store: Store): boolean {
 export function shownNotes(store: Store, run: Run): PinnedNote[] {
   if (store.recordingSteps !== undefined) return notesOfStep(store, run);
   return currentStop(store, run).texts.flatMap((text) => ('note' in text ? text.note : []));
+}
+
+/** Returns the author's notes that the ending of a run without a rule repeats. */
+export function resultNotes(store: Store, run: Run): PinnedNote[] {
+  return resultNotesOf(scriptOf(store, run)).map(({ note }) => note);
 }
 
 /** An event that the reader has selected is marked in addition to the subject of the text. */

@@ -12,6 +12,11 @@ export function resultTemplate(step: number, caption: string): TemplateResult {
   return html`<p class="run-ending"><b>${resultHeading(step)}${caption === '' ? nothing : ':'}</b> <bdi>${withWholeNames(caption)}</bdi></p>`;
 }
 
+/** The same ending, with the author's notes instead of a caption. */
+export function notedResultTemplate(step: number, notes: unknown): TemplateResult {
+  return html`<div class="run-ending noted"><b>${resultHeading(step)}:</b> ${notes}</div>`;
+}
+
 export function ruleTemplate({ rule }: LessonEnding): TemplateResult {
   return html`<div class="lesson-ending"><p class="rule">${withInlineMarkup(rule)}</p></div>`;
 }
