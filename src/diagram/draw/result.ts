@@ -55,7 +55,7 @@ export function drawResult(frame: Frame, ring: RingBounds, obstacles: Obstacles)
   draw('ring-plate', roundedRect(2 * shape.halfWidth, 2 * shape.halfHeight, 4), left, top);
   if (sign !== '') draw('ring-sign', sign, left + SIGN_X_PX, shape.y);
   const [right, bottom] = [shape.x + shape.halfWidth, shape.y + shape.halfHeight];
-  frame.obstacles.push(extentOnScreen(frame, { left, top, right, bottom }));
+  frame.obstacles.push({ ...extentOnScreen(frame, { left, top, right, bottom }), isResult: true });
   const textShape = { ...shape, x: shape.x + signPx / 2, halfWidth: block.widthPx / 2, halfHeight: block.heightPx / 2 };
   return boxesOf({ block, shape: textShape, alignment: 'middle' });
 }

@@ -76,6 +76,8 @@ interface Obstacle extends Extent {
   readonly isOfStrip?: true;
   /** Set for a strip, a block or a wall. The label of another lane's mark must not lie on it. */
   readonly isBarrier?: true;
+  /** Set for the plate of the result label. */
+  readonly isResult?: true;
   /** Set for the break of a long wait. */
   readonly isBreak?: true;
   /** Set for the line at which a lease expires. */

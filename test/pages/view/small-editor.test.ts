@@ -115,18 +115,24 @@ test('the three runs of “Partial failure” share one row', async () => {
 });
 
 test.each([
-  ['raft-half-is-no-majority', 'different entries'],
-  ['cache-invalidated-too-early', 'the stale page'],
-])('half a window shows the result label of %s', async (id, lastLine) => {
-  await open(462, 595);
+  ['raft-half-is-no-majority', 462, 595],
+  ['cache-invalidated-too-early', 462, 595],
+  ['raft-figure-8-rule', 624, 548],
+  ['causal-during-partition', 624, 548],
+])('the ending of %s shows its whole result label at %i×%i', async (id, width, height) => {
+  await open(width, height);
   await showBundled(view, id);
   await view.page.evaluate(() => window.whenIdle());
   await view.command('last');
-  await view.page.locator('.run-ending').waitFor();
+  await view.page.locator('.run-ending, .lesson-ending').waitFor();
   await view.page.evaluate(() => window.whenIdle());
-  await view.screenshot(`half-${id}`);
-  const [viewport, label] = [await boxOf('.diagram .view'), await boxOf(`.diagram text:has-text("${lastLine}")`)];
-  const widthPx = await view.page.locator('.diagram .view').evaluate(({ clientWidth }) => clientWidth);
-  expect(label.x + label.width).toBeLessThan(viewport.x + widthPx);
-  expect(label.y + label.height).toBeLessThan(viewport.y + viewport.height);
+  const clippedPx = () =>
+    view.page.locator('.diagram .ring-plate:visible').evaluate((plate) => {
+      const viewport = plate.closest('.view')!;
+      const { x, y } = viewport.getBoundingClientRect();
+      const { left, top, right, bottom } = plate.getBoundingClientRect();
+      return Math.max(0, x - left, y - top, right - x - viewport.clientWidth, bottom - y - viewport.clientHeight);
+    });
+  await expect.poll(clippedPx).toBe(0);
+  await view.screenshot(`small-${id}`);
 });

@@ -28,6 +28,8 @@ export interface ViewportPosition {
   effectiveView(): ViewState;
   /** Scrolls to the result again after the rows have moved. Does nothing before the ending. */
   revealEnding(): void;
+  /** Completes the scroll to an ending, whose label has a position only after a draw. Returns true if it scrolled. */
+  revealResultLabel(): boolean;
   /** Scrolls a lane into view. */
   showLane(node: number): void;
   /** Saves the scroll position in the view state, so that it survives a reload. */
@@ -39,8 +41,8 @@ export interface ViewportPosition {
 /** The current event is kept between these fractions of the viewport. */
 const FOLLOW_START = 0.25;
 const FOLLOW_END = 0.7;
-/** The space that an ending keeps below and beside its ring, for the result label. */
-const RESULT_LABEL_PX = 100;
+/** The min distance of the result label from the edges of the viewport. */
+const LABEL_MARGIN_PX = 4;
 
 /** The point that stays fixed on screen during a layout change: an event, or the time `us` if `event` is -1. */
 interface Anchor {
@@ -70,6 +72,8 @@ export function createViewportPosition({
   let shownStep = -1;
   /** An ending shares its event with the last step. */
   let showsEnding = false;
+  /** True from the scroll to a result until the next draw. */
+  let awaitsLabel = false;
   /** Scroll position to restore after a reload. */
   let pendingScroll =
     store.view.top > 0 || store.view.topOffsetPx !== 0
@@ -91,6 +95,7 @@ export function createViewportPosition({
     revealEnding() {
       if (showsEnding) follow();
     },
+    revealResultLabel,
     showLane,
     saveScroll,
     zoomAround: (at) => void (zoomAt = at),
@@ -259,14 +264,35 @@ export function createViewportPosition({
         saveScroll();
       } else if (target !== from || from === camera.along) camera.glideTo(target);
     }
-    showLane(run.columns.node[ring ?? store.step]!, ring === undefined ? 0 : RESULT_LABEL_PX);
+    showLane(run.columns.node[ring ?? store.step]!);
+    awaitsLabel = ring !== undefined;
   }
 
-  function showLane(node: number, minLabelPx = 0): void {
+  function revealResultLabel(): boolean {
+    const { drawn } = state;
+    const plate = awaitsLabel ? drawn?.obstacles.find(({ isResult }) => isResult) : undefined;
+    awaitsLabel = false;
+    if (drawn === undefined || plate === undefined) return false;
+    const { along, across, target, alongPx, acrossPx, totalPx } = camera;
+    const { gutterPx } = drawn.lanes;
+    const start = startShowing(drawn.base + plate.top, drawn.base + plate.bottom, target, alongPx);
+    const nextTarget = Math.max(0, Math.min(start, totalPx - alongPx));
+    if (Math.abs(nextTarget - target) >= 1) {
+      const isGliding = target !== along;
+      if (isGliding) camera.glideTo(nextTarget);
+      else camera.moveTo(nextTarget);
+    }
+    camera.moveAcross(startShowing(plate.left, plate.right, across + gutterPx, acrossPx - gutterPx) - gutterPx);
+    const hasMoved = camera.along !== along || camera.across !== across;
+    if (hasMoved) saveScroll();
+    return hasMoved;
+  }
+
+  function showLane(node: number): void {
     const { lanes } = state;
     const inset = Math.min(lanes.lanePx / 2, 60);
     // Labels are to the right of their lane.
-    const wantedPx = camera.rightward ? inset : Math.max(minLabelPx, lanes.lanePx - 8);
+    const wantedPx = camera.rightward ? inset : lanes.lanePx - 8;
     const labelPx = Math.min(wantedPx, (camera.acrossPx - lanes.gutterPx) / 2);
     const x = laneX(lanes, node);
     if (x - inset < camera.across + lanes.gutterPx) camera.moveAcross(x - inset - lanes.gutterPx);
@@ -276,7 +302,12 @@ export function createViewportPosition({
 
 /** Adjusts a scroll position. The result goes to the lower part of the view, because its cause is above it. */
 function withResultInView(target: number, resultY: number, height: number): number {
-  const lowestY = Math.min(height * FOLLOW_END, Math.max(height - RESULT_LABEL_PX, height / 2));
+  const lowestY = height * FOLLOW_END;
   const y = resultY - target;
   return y < height * FOLLOW_START || y > lowestY ? resultY - lowestY : target;
+}
+
+/** Returns the position nearest to `start` at which a viewport of `sizePx` shows a label that spans `from` to `to`. */
+function startShowing(from: number, to: number, start: number, sizePx: number): number {
+  return Math.min(from - LABEL_MARGIN_PX, Math.max(start, to + LABEL_MARGIN_PX - sizePx));
 }
