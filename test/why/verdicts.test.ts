@@ -116,7 +116,7 @@ test.for<readonly [id: string, text: RegExp, change: Change]>([
   ['timeout-short', /^Both nodes are suspected\./, crash('node-2', 1)],
   ['frame-lost-tcp', /frames 1, 2, 3\. This happens because bob crashes\.$/, crash('bob', 25)],
   ['frame-lost-tcp', /^TCP has not played frames 2, 3\./, crash('bob', 59)],
-  ['frame-lost-tcp', /^bob has played frames 1, 2, 3, but has lost that state\./, crash('bob', 290)],
+  ['frame-lost-tcp', /^TCP plays frame 1 with a delay of 38 ms/, crash('bob', 290)],
 ])('the verdict after a fault in %s matches %s', async ([id, text, change]) => {
   const { run } = await apply(await openBundled(id), change);
   expect(sentenceOf(run.trace)!.text).toMatch(text);

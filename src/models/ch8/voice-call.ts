@@ -291,24 +291,14 @@ const inOrder: Invariant = {
   },
 };
 
-/** Returns the frames that were spoken but not played. */
+/** Returns the frames that were spoken but not played. Unlike the listener's state, the history survives a crash. */
 function unplayedFrames(view: WorldView, transport: Transport): number[] {
-  const played = new Set(receiver(view, transport)!.played);
+  const played = new Set(view.observe(history).played[transport].map(({ frame }) => frame));
   return [...view.observe(history).spoken.keys()].filter((frame) => !played.has(frame));
 }
 
 function framesText(frames: readonly number[]): string {
   return `frame${frames.length === 1 ? '' : 's'} ${frames.join(', ')}`;
-}
-
-/** A crash erases the listener's state, so `missing` can include frames that it played before the crash. */
-function unplayedText(view: WorldView, transport: Transport, missing: readonly number[]): string {
-  const played = new Set(view.observe(history).played[transport].map(({ frame }) => frame));
-  const unplayed = missing.filter((frame) => !played.has(frame));
-  if (unplayed.length === 0)
-    return `${listenerNode(view).id} has played ${framesText(missing)}, but has lost that state`;
-  // TCP retransmits a frame, so it may still play it.
-  return `${transport === 'tcp' ? 'TCP has not played' : 'UDP never plays'} ${framesText(unplayed)}`;
 }
 
 const nothingLost: Invariant = {
@@ -327,7 +317,8 @@ const nothingLost: Invariant = {
         detail:
           `${transport}: ${lost.length === 1 ? `frame ${lost[0]!} was` : `frames ${lost.join(', ')} were`} never ` +
           'played',
-        text: unplayedText(view, transport, lost),
+        // TCP retransmits a frame, so it may still play it.
+        text: `${transport === 'tcp' ? 'TCP has not played' : 'UDP never plays'} ${framesText(lost)}`,
         transcript: `${transport.toUpperCase()} never plays ${framesText(lost)}`,
         events: lost.map((frame) => spoken.get(frame)!.event),
       };

@@ -209,3 +209,12 @@ describe('loss, delay, duplicates and a partition, across seeds', () => {
     expect(count(tcp, 'steady-delay') / tcp.length).toBeGreaterThan(0.9);
   });
 });
+
+test.each(['tcp', 'udp'])('with %s, a frame that was played before a crash is not lost', (transport) => {
+  const world = withParams({ ...call, faults: [] }, { transport, frames: 3 });
+  const lostAfterCrashAt = (atUs: number) =>
+    outcome({ ...world, faults: [{ kind: 'crash', node: 'bob', atUs }] }).stats[`${transport}LostFrames`];
+  const firstPlayedUs = outcome(world).stats[`${transport}DelayMaxUs`]!;
+  const lost = [-10, 10, 30, 50].map((ms) => lostAfterCrashAt(firstPlayedUs + ms * MS));
+  expect(lost).toEqual([3, 2, 1, 0]);
+});
