@@ -22,6 +22,8 @@ export interface MissingStep {
   readonly isCompound?: boolean;
 }
 
+const REASON = /,? because .*/;
+
 /**
  * Compares a run, whose drawn part is `trace`, with the run without the fault. A step is missing if the values of a
  * running node's story field are a proper prefix of those in the other run. Returns the last such step, because it is
@@ -44,7 +46,7 @@ export function findMissingStep(run: Milestones, trace: Trace, withoutFault: Tra
     const omitsValue = actual.length === 0 && violationEvents(withoutFault).length > 0;
     return {
       node,
-      predicate: filled(omitsValue ? withAnyObject(predicate) : predicate),
+      predicate: filled(withoutReason(omitsValue ? withAnyObject(predicate) : predicate)),
       isCompound,
       event: next.event,
     };
@@ -71,7 +73,9 @@ function predicatesOf(node: string, trace: Trace, end: number): string[] {
     const predicate = predicateOf(trace, event);
     if (predicate === undefined) return [];
     // The phrase of a send has a placeholder for its recipients, which only the caption fills.
-    return kindOf(trace, event) === 'send' ? (captionedStep(trace, event)?.predicate ?? []) : filled(predicate);
+    return kindOf(trace, event) === 'send'
+      ? (captionedStep(trace, event)?.predicate ?? [])
+      : filled(withoutReason(predicate));
   });
 }
 
@@ -108,6 +112,13 @@ function predicateOf(trace: Trace, event: number): Template | undefined {
 function hasPredicate(trace: Trace, event: number, text: string): boolean {
   const predicate = predicateOf(trace, event);
   return predicate !== undefined && filled(predicate) === text;
+}
+
+/** The reason for a step belongs to the other run. After “never”, it would read as the reason for the step's absence. */
+function withoutReason({ literals, values }: Template): Template {
+  const at = literals.findIndex((words) => REASON.test(words));
+  if (at < 0) return { literals, values };
+  return { literals: [...literals.slice(0, at), literals[at]!.replace(REASON, '')], values: values.slice(0, at) };
 }
 
 /** Returns `publishes anything` for a predicate that consists of a verb and a quoted value, and any other unchanged. */

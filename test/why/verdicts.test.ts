@@ -113,6 +113,7 @@ test.for<readonly [id: string, text: RegExp, change: Change]>([
   ['commit-in-doubt', /hides the original failure\.$/, crash('tm', 1)],
   ['isolation-write-skew', /assumes that every response arrives\./, lose({ type: 'Done' })],
   ['reply-lost', /The shop does not charge alice 10 again\./, lose({ type: 'Charge' })],
+  ['last-write-loses', /it discards the value 2\. /, lose({ type: 'Add' })],
   ['timeout-short', /^Both nodes are suspected\./, crash('node-2', 1)],
   ['frame-lost-tcp', /frames 1, 2, 3\. This happens because bob crashes\.$/, crash('bob', 25)],
   ['frame-lost-tcp', /^TCP has not played frames 2, 3\./, crash('bob', 59)],
