@@ -48,6 +48,16 @@ test('a lesson has one height, which fits its chapter note, its question and its
   await expectVisible('.feedback', '.prediction ol');
 });
 
+test('the ending of a what-if from an earlier step has its controls in view', async () => {
+  await open();
+  const run = await withExperiments('reply-lost');
+  await showHosted(view, run, false);
+  await showHosted(view, { ...run, info: { ...run.info, isWhatIf: true } }, false);
+  await view.page.evaluate(() => window.whenIdle());
+  await view.command('last');
+  await expect.poll(() => isInColumn('.value-control')).toBe(true);
+});
+
 test('a user’s scenario takes more space only on request, and can be inserted into study notes', async () => {
   await open();
   await showHosted(view, await hostedScenario({ text: ownScenarioText('promotion') }), false);

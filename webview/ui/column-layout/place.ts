@@ -62,6 +62,8 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
   let measured: { readonly size: string; readonly textPx: number } | undefined;
   let endingPlace: EndingPlace | undefined;
   let isEnding = false;
+  /** True after a change at the ending, whose controls must stay under the pointer. */
+  let isOrderHeld = false;
   let hadFeedback = false;
   let isScrolled = false;
   // An observer forces no layout at a step, and includes the components that render later.
@@ -77,7 +79,9 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     isEnding = column.dataset['screen'] === 'ending';
     const hasNewInputs = next.inputs.some((input, k) => input !== previous?.inputs[k]);
     if (hasNewInputs) measured = undefined;
-    if (hasNewInputs || isEnding !== wasEnding || next.isWhatIf !== previous?.isWhatIf) place();
+    const hasChanged = hasNewInputs || next.isWhatIf !== previous?.isWhatIf;
+    isOrderHeld = next.isWhatIf && wasEnding && isEnding && (isOrderHeld || hasChanged);
+    if (hasChanged || isEnding !== wasEnding) place();
     // Another chapter note can have the same size. A new observation always calls `place`.
     observer.unobserve(column);
     observer.observe(column);
@@ -103,7 +107,7 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     const sheetPx = parseFloat(getComputedStyle(part('.column-sheet')).height);
     const overlaps = figurePx > 0 && sheetPx - figureTop > FIGURE_PADDING_PX;
     column.classList.toggle('overlaps', overlaps);
-    if (!content!.isWhatIf) orderEnding(heightPx);
+    if (!isOrderHeld) orderEnding(heightPx);
     if (heldTop !== undefined) return;
     setLength('--ending-height', isEnding && overlaps ? sheetPx + figurePx : 0);
     if (endingKey !== undefined) recordEndingPlace(endingKey, overlaps ? sheetPx : figureTop);
