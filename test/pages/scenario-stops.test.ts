@@ -168,6 +168,22 @@ test.each([
   await view.screenshot(`notes-${'hasCode' in info ? 'tabs' : 'column'}`);
 });
 
+test('a note form at the ending shows the last step, to which the note belongs', async () => {
+  const { notes } = await openEditor(NOTED);
+  await expectAfterKey(view.page, EDITOR.text, 'End', 'Result, at step 7');
+  await view.page.evaluate(
+    (event) => {
+      const run = Number(document.querySelector<HTMLElement>('.view')!.dataset['run']);
+      window.fakeHost.send({
+        type: 'writeNote',
+        offer: { run, on: 'event', event, until: event, lane: '', author: '', date: '' },
+      });
+    },
+    Math.max(...notes.map(({ event }) => event)),
+  );
+  await expect.poll(() => view.page.locator('[data-screen=form] .words').innerText()).toBe('On the response.');
+});
+
 test('the player has one address for the last step, and one for the ending', async () => {
   await openPlayer(NOTED);
   await expectAfterKey(player, PLAYER.text, 'End', 'Result, at step 7');

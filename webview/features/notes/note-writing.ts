@@ -19,6 +19,7 @@ import type { StepSignature } from '../../store/steps/step';
 import type { Run, Store } from '../../store/store';
 import type { SideTabs } from '../../store/view/side-tabs';
 import type { Transport } from '../../store/host/transport';
+import { showsEarlierResult } from '../../store/steps/lesson';
 import { captionAt } from '../../store/steps/step-caption';
 
 export interface NoteEditorController {
@@ -96,7 +97,11 @@ export function createNoteEditorController(
       return;
     }
     if (draft !== undefined && isDirty(draft)) store.announce('Save or cancel the note that you are writing first');
-    else setDraft(draftOf(run, offer));
+    else {
+      // A note at the ending belongs to the last step, so the form must not appear beside an earlier result.
+      if (showsEarlierResult(store)) store.move('back');
+      setDraft(draftOf(run, offer));
+    }
     problem = '';
     focusEditor();
   }

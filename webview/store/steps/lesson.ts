@@ -1,7 +1,7 @@
 /** Decides whether a run is shown as a lesson, and whether the reader is at its ending. */
 import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import { END_KEY } from '../../../src/trace/stops';
-import { isLastStep } from './step-position';
+import { isLastStep, stepPosition } from './step-position';
 import type { Run, Store } from '../store';
 
 export function isLesson(run: Run | undefined): boolean {
@@ -24,6 +24,11 @@ export function hasResultStop({ run, showsStory }: Store): boolean {
 
 export function isAtResult(store: Store): boolean {
   return isAtEndKey(store) && hasResultStop(store);
+}
+
+/** Whether the ending describes a result that precedes the last step. */
+export function showsEarlierResult(store: Store): boolean {
+  return isAtResult(store) && stepPosition(store, shownSentence(store.run!)!.event).row < stepPosition(store).row;
 }
 
 function isAtEndKey(store: Store): boolean {
