@@ -246,7 +246,7 @@ function exportPage(reader: Reader): Promise<void> {
   const target = Uri.file(`${FOLDER}/page.html`);
   const write = (): unknown => reader.window.execute('faultline.exportPlayer', { target });
   return reader.act({ writes: /\.html$/ }, write, () => {
-    for (const { text } of reader.notes.get(reader.uri.path) ?? [])
+    for (const { text } of reader.notes.get(reader.notesPath) ?? [])
       expect(reader.window.disk.read(target).includes(text), `the export has ${text}`).toBe(true);
   });
 }

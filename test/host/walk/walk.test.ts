@@ -181,6 +181,17 @@ test.each<[Start, string, string]>([
   expect([reader.notesPath, reader.scenarios]).toEqual([variant, scenarios]);
 });
 
+test.each<[Start, string, string]>([
+  ['bundled', 'note lose', 'Note-1.'],
+  ['bundled', 'note lose note', 'Note-2.'],
+  ['own', 'note lose note switchTab lose', 'Note-2.'],
+])('on %s, the export after “%s” has the note that the what-if shows', async (start, sequence, note) => {
+  const reader = await readerAfter(start, `${sequence} export`);
+  expect(reader.page!.whatIf).not.toBe('');
+  const exported = reader.window.disk.read(Uri.file(`${FOLDER}/page.html`));
+  expect(new Set(exported.match(/Note-\d+\./g))).toEqual(new Set([note]));
+});
+
 test('Save As in the text editor copies the notes', async () => {
   const reader = await readerAfter('own', 'note');
   const [{ window }, target] = [reader, Uri.file(`${FOLDER}/copy.scenario.yaml`)];
