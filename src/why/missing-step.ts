@@ -2,7 +2,8 @@
 import { continuedMilestones, milestonesOf } from '../scenario/run/milestones';
 import type { Milestones } from '../scenario/run/milestones';
 import { storyFieldsOf } from '../scenario/run/story-writes';
-import { eventCaption } from '../trace/labels/caption';
+import { captionSourceOf, mainClause } from '../trace/labels/caption';
+import { messageKey } from '../trace/labels/caption-messages';
 import { captionPhraseOf } from '../trace/labels/phrases';
 import { filled, literal, skeletonOf, template } from '../trace/labels/template';
 import type { Template } from '../trace/labels/template';
@@ -61,29 +62,41 @@ export function findMissingStep(run: Milestones, trace: Trace, withoutFault: Tra
  */
 export function stepBeforeCrash(node: string, trigger: EventRule, trace: Trace, original: Trace): MissingStep {
   const crash = Math.max(0, find(original, { kind: 'crash', node }));
-  const taken = new Set(predicatesOf(node, trace, trace.length));
-  const missing = predicatesOf(node, original, crash).find((each) => !taken.has(each));
-  if (missing !== undefined) return { node, predicate: missing };
-  return captionedStep(original, find(original, { node, ...trigger })) ?? { node, predicate: 'finishes its work' };
+  const taken = new Set(stepsOf(node, trace, trace.length).map(({ predicate }) => predicate));
+  const missing = stepsOf(node, original, crash).filter(({ predicate }) => !taken.has(predicate));
+  const [first] = missing;
+  if (first === undefined)
+    return captionedStep(original, [find(original, { node, ...trigger })]) ?? { node, predicate: 'finishes its work' };
+  // Naming one recipient of a broadcast would suggest that the others get the message.
+  const sends = missing.map(({ event }) => event).filter((event) => isSameBroadcast(original, first.event, event));
+  return captionedStep(original, sends) ?? { node, predicate: first.predicate };
 }
 
-function predicatesOf(node: string, trace: Trace, end: number): string[] {
+function stepsOf(node: string, trace: Trace, end: number): { event: number; predicate: string }[] {
   const events = [...Array(end).keys()].filter((event) => nodeOf(trace, event) === node);
   return events.flatMap((event) => {
-    const predicate = predicateOf(trace, event);
-    if (predicate === undefined) return [];
+    const phrase = predicateOf(trace, event);
+    if (phrase === undefined) return [];
     // The phrase of a send has a placeholder for its recipients, which only the caption fills.
-    return kindOf(trace, event) === 'send'
-      ? (captionedStep(trace, event)?.predicate ?? [])
-      : filled(withoutReason(predicate));
+    const isSend = kindOf(trace, event) === 'send';
+    const predicate = isSend ? captionedStep(trace, [event])?.predicate : filled(withoutReason(phrase));
+    return predicate === undefined ? [] : { event, predicate };
   });
 }
 
-/** Returns undefined unless the event exists, and its node is the subject of its caption. */
-function captionedStep(trace: Trace, event: number): MissingStep | undefined {
-  const node = event < 0 ? undefined : nodeOf(trace, event);
+function isSameBroadcast(trace: Trace, first: number, other: number): boolean {
+  if (kindOf(trace, first) !== 'send' || trace.t[first] !== trace.t[other]) return false;
+  const source = captionSourceOf(trace);
+  return messageKey(source, first) === messageKey(source, other);
+}
+
+/** Returns undefined unless the first event exists, and its node is the subject of the caption. */
+function captionedStep(trace: Trace, events: readonly number[]): MissingStep | undefined {
+  const [first = -1] = events;
+  const node = first < 0 ? undefined : nodeOf(trace, first);
   if (!node) return undefined;
-  const [subject, caption] = [`${nodeText(node)} `, eventCaption(trace, event)];
+  const subject = `${nodeText(node)} `;
+  const caption = mainClause({ ...captionSourceOf(trace), quotesLabels: true }, events);
   return caption.startsWith(subject) ? { node, predicate: caption.slice(subject.length) } : undefined;
 }
 
