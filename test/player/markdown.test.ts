@@ -70,6 +70,11 @@ test.each([
     'a[^1] b[^Б] `[^1]` [^a-z]\n\n[^1]: Gray.\n[^б]: *Page* 2.',
     '<p>a[1] b[Б] <code>[^1]</code> [^a-z]</p><p>[1] Gray.<br>[б] <em>Page</em> 2.</p>',
   ],
+  [
+    '[^1]: a\n\n    *b*\n\n\t- c\n\nd\n\n    e',
+    '<p>[1] a</p><p><em>b</em></p><ul><li><p>c</p></li></ul><p>d</p><pre tabindex="0"><code>e\n</code></pre>',
+  ],
+  ['> [^1]: a\r\n>\r\n>     b\r\n\r\nc', '<blockquote><p>[1] a</p><p>b</p></blockquote><p>c</p>'],
   ['- [ ] a\n- [x] b', '<ul><li><p>☐ a</p></li><li><p>☑ b</p></li></ul>'],
   [
     '$a*b*c$ costs $5 or $6\n\n$$\nx_1 \\\\ y_1\n$$',

@@ -5,13 +5,20 @@ import type { Token } from 'markdown-it';
 const ALERT = /^\[!(note|tip|important|warning|caution)\](?=\s|$)/i;
 const FOOTNOTE_DEFINITION = /^\[\^([^\s[\]]+)\]:\s*/;
 const FOOTNOTE_REFERENCE = /\[\^([^\s[\]]+)\]/g;
+const FOOTNOTE_INDENT = 4;
 
 /** A markdown-it plugin that reads a footnote as a paragraph. A footnote of one word is otherwise a link definition. */
 export function keepFootnotes(md: ReturnType<typeof markdownIt>): void {
   const paragraphRule = md.block.ruler.getRules('').at(-1)!;
   md.block.ruler.before('reference', 'faultline_footnote', (state, start, end, isSilent) => {
     const line = state.src.slice(state.bMarks[start]! + state.tShift[start]!, state.eMarks[start]);
-    return FOOTNOTE_DEFINITION.test(line) && paragraphRule(state, start, end, isSilent);
+    if (!FOOTNOTE_DEFINITION.test(line)) return false;
+    paragraphRule(state, start, end, isSilent);
+    // The further blocks of a footnote are indented, and would otherwise be code.
+    state.blkIndent += FOOTNOTE_INDENT;
+    md.block.tokenize(state, state.line, end);
+    state.blkIndent -= FOOTNOTE_INDENT;
+    return true;
   });
 }
 
