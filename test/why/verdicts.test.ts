@@ -7,6 +7,7 @@ import type { Draft } from '../../src/scenario/edit/draft';
 import type { Gesture } from '../../src/scenario/edit/gesture';
 import { whatIfText } from '../../src/scenario/edit/what-if';
 import { runScenario } from '../../src/scenario/run/run';
+import { eventCaption } from '../../src/trace/labels/caption';
 import { sentenceOf } from '../../src/trace/lesson';
 import { find } from '../../src/trace/match';
 import type { EventRule } from '../../src/trace/match';
@@ -52,7 +53,7 @@ const CASES: readonly (readonly [id: string, change: Change, kind: string, text:
   ['rebalance-partitions', lose({ type: 'Map' }), 'neutral', /so the planner’s rebalancing gets no response\./],
   ['raft-lock-service', lose({ type: 'ClientRequest' }), 'remedy', /app-7 retries, so app-7 gets “owner: app-9”/],
   ['transfer-crash', lose({ type: 'Put' }), 'neutral', /he store never sets “checking”/],
-  ['commit-in-doubt', crash('tm', 1), 'neutral', /tm never asks \w\S* to prepare/],
+  ['commit-in-doubt', crash('tm', 1), 'neutral', /tm never asks a, b and c to prepare/],
   ['commit-in-doubt', crash('a', 100), 'failure', /^The transaction is still in doubt, and holds locks on b, c\./],
   ['raft-stale-term', crash('s1', 208), 'remedy', /^s1 crashes, but alice’s write succeeds in a longer run\./],
   ['leader-fails', lose({ type: 'Ok' }), 'failure', /leader\..* The main failure of the original run does not occur\./],
@@ -130,6 +131,16 @@ test('the highlight marks a fault only if it changes the result', async () => {
     return sentenceOf(trace)!.highlight!.events.map((event) => kindOf(trace, event));
   };
   expect([await marked(crash('s4', 216)), await marked(crash('s5', 202))]).toEqual([['crash'], ['state']]);
+});
+
+test('the ring of a rule that holds is after the checked work, and the highlight stays on the fault', async () => {
+  const { trace } = (await apply(await openBundled('frame-lost-tcp'), lose({}))).run;
+  const { event, result, highlight } = sentenceOf(trace)!;
+  expect([result, eventCaption(trace, event)]).toEqual([
+    'all played frames have the same delay',
+    'bob reaches the end of the call',
+  ]);
+  expect(highlight!.events.map((each) => kindOf(trace, each))).toContain('lose');
 });
 
 test('an election without a leader is not green', async () => {

@@ -16,7 +16,7 @@ export function temporaryViolationText(violation: string, faultEnd: FaultEnd): s
 /** Returns a full sentence that stands alone. */
 export function faultEndText({ faults, holdsAgain, stillViolated }: FaultEnd): string {
   const { during, end } = faultWords(faults);
-  if (!holdsAgain) return `The violation remains after ${end}.`;
+  if (!holdsAgain) return `The violation remains even if ${end}.`;
   if (stillViolated.length > 0)
     return `This violation ends when ${end}, but that run violates ${listText(stillViolated)}.`;
   if (during === undefined) return `The protocol recovers when ${end}.`;

@@ -17,6 +17,7 @@ import type { JudgedViolation, Judgement } from './judge';
 import { protectionIn } from './protection';
 import { changedResults, clientResult, durationResult, remainingError, unchangedResult } from './results';
 import type { Result } from './results';
+import { lastResponse } from './ring';
 import type { ObservedRun } from './safety';
 
 export interface Facts {
@@ -136,7 +137,7 @@ export function recoveryText({ faultEnd }: JudgedViolation): string | undefined 
   const down = faultEnd.faults.flatMap((fault) => (fault.kind === 'crash' ? nodeText(fault.node) : []));
   const areCrashes = down.length > 1 && down.length === faultEnd.faults.length;
   const end = areCrashes ? `all crashed nodes (${[...new Set(down)].join(', ')}) restart` : faultEndClause(faultEnd);
-  if (!faultEnd.holdsAgain) return `This remains after ${end}`;
+  if (!faultEnd.holdsAgain) return `This remains even if ${end}`;
   return `This ends when ${end}${faultEnd.stillViolated.length > 0 ? ', but another guarantee is broken' : ''}`;
 }
 
@@ -161,7 +162,8 @@ function resultWording(facts: Facts): Wording {
     return lead('so', { text: `In this run, ${held.text}`, label: held.text }, error, cost);
   }
   if (time !== undefined) return lead('so', time, error, held);
-  if (held !== undefined && judgement.effect?.hidesViolation === true) return lead('and this time', held);
+  if (held !== undefined && judgement.effect?.hidesViolation === true)
+    return lead('and this time', { ...held, event: lastResponse(run.trace) });
   if (error !== undefined && judgement.grade !== 'protected') return lead('and', error, held);
   const duration = baseline.rule.properties.length === 0 ? durationResult(impact) : undefined;
   if (duration !== undefined) return lead(impact.nodes?.kind === 'same-but-latency' ? 'so' : 'but', duration, error);
