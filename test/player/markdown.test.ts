@@ -75,6 +75,9 @@ test.each([
     '<p>[1] a</p><p><em>b</em></p><ul><li><p>c</p></li></ul><p>d</p><pre tabindex="0"><code>e\n</code></pre>',
   ],
   ['> [^1]: a\r\n>\r\n>     b\r\n\r\nc', '<blockquote><p>[1] a</p><p>b</p></blockquote><p>c</p>'],
+  ['[^1]: a\n    - b\n    <!-- private\n\n    private -->', '<p>[1] a</p><ul><li><p>b</p></li></ul>'],
+  ['[^1]: a\n    ```\n    b\n\n    # c\n    ```', '<p>[1] a</p><pre tabindex="0"><code>b\n\n# c\n</code></pre>'],
+  ['- [^1]: a\n  b\n- c', '<ul><li><p>[1] a b</p></li><li><p>c</p></li></ul>'],
   ['- [ ] a\n- [x] b', '<ul><li><p>☐ a</p></li><li><p>☑ b</p></li></ul>'],
   [
     '$a*b*c$ costs $5 or $6\n\n$$\nx_1 \\\\ y_1\n$$',

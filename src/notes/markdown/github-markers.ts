@@ -13,9 +13,9 @@ export function keepFootnotes(md: ReturnType<typeof markdownIt>): void {
   md.block.ruler.before('reference', 'faultline_footnote', (state, start, end, isSilent) => {
     const line = state.src.slice(state.bMarks[start]! + state.tShift[start]!, state.eMarks[start]);
     if (!FOOTNOTE_DEFINITION.test(line)) return false;
-    paragraphRule(state, start, end, isSilent);
     // The further blocks of a footnote are indented, and would otherwise be code.
     state.blkIndent += FOOTNOTE_INDENT;
+    paragraphRule(state, start, end, isSilent);
     md.block.tokenize(state, state.line, end);
     state.blkIndent -= FOOTNOTE_INDENT;
     return true;
