@@ -96,7 +96,8 @@ try {
       const page = await (await browser.newContext({ viewport: { width, height }, reducedMotion: 'reduce' })).newPage();
       await logIn(page.context(), server);
       await page.goto(server.url);
-      await page.locator('.monaco-workbench .part.statusbar').waitFor({ timeout: 120_000 });
+      // The icon appears when VS Code has registered the extension. Before that, a scenario opens as text.
+      await page.locator('.activitybar .action-label[aria-label^="Faultline"]').waitFor({ timeout: 120_000 });
       if (width < MIN_WIDTH_WITH_SIDE_BAR) await page.keyboard.press('ControlOrMeta+B');
       for (const name of fileNames)
         await capture(page, name, `${name.replace(/\.(scenario\.yaml|trace\.jsonl|\w+)$/, '')}-${theme}-${width}`);
