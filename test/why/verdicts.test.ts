@@ -143,6 +143,12 @@ test('the ring of a rule that holds is after the checked work, and the highlight
   expect(highlight!.events.map((each) => kindOf(trace, each))).toContain('lose');
 });
 
+test('the ring of convergence does not precede the repair', async () => {
+  const { trace } = (await apply(await openBundled('read-repair'), crash('replica-2', 111))).run;
+  const { event, result } = sentenceOf(trace)!;
+  expect([result, eventCaption(trace, event)]).toEqual(['the running replicas converge', 'replica-3 stores “pasta”']);
+});
+
 test('an election without a leader is not green', async () => {
   const { bar } = await apply(await openBundled('raft-election'), ...['s1', 's2', 's3'].map((node) => crash(node, 1)));
   expect(bar).toMatchObject({ kind: 'neutral', text: expect.stringMatching(/^s1, s2 and s3 crash, so .* leader\.$/) });

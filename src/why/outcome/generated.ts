@@ -159,11 +159,10 @@ function resultWording(facts: Facts): Wording {
   if (change !== undefined) return lead('so', change, ...others, rest, error, held, failoverTime ?? remedyCost(facts));
   if (held !== undefined && cause === undefined) {
     const cost = time ?? remedyCost(facts) ?? declaredCost(facts);
-    return lead('so', { text: `In this run, ${held.text}`, label: held.text }, error, cost);
+    return lead('so', { ...held, text: `In this run, ${held.text}`, label: held.text }, error, cost);
   }
   if (time !== undefined) return lead('so', time, error, held);
-  if (held !== undefined && judgement.effect?.hidesViolation === true)
-    return lead('and this time', { ...held, event: lastResponse(run.trace) });
+  if (held !== undefined && judgement.effect?.hidesViolation === true) return lead('and this time', held);
   if (error !== undefined && judgement.grade !== 'protected') return lead('and', error, held);
   const duration = baseline.rule.properties.length === 0 ? durationResult(impact) : undefined;
   if (duration !== undefined) return lead(impact.nodes?.kind === 'same-but-latency' ? 'so' : 'but', duration, error);
@@ -173,7 +172,8 @@ function resultWording(facts: Facts): Wording {
   );
   if (unfinished !== undefined && judgement.grade !== 'protected')
     return lead('so', { ...unfinished, text: 'the work stays unfinished' }, same, held);
-  return lead('but', { label: held?.text, ...same }, error, held);
+  const labelled = same.label === undefined ? { ...same, label: held?.text, event: held?.event } : same;
+  return lead('but', labelled, error, held);
 }
 
 type Link = 'so' | 'but' | 'and' | 'and this time';
@@ -222,9 +222,11 @@ function heldResult(facts: Facts): Result | undefined {
   const isBroken = judgement.grade === 'violation' || judgement.violations.some(({ id }) => id === properties[0]);
   const isChecked = judgement.isDecided && run.trace.lesson?.hasChecked?.(properties) === true;
   if (isBroken || !isChecked || !hasCheckedWork(facts)) return undefined;
-  if (properties[0] === LINEARIZABLE) return { text: 'the history is linearizable' };
-  const text = run.scenario.world.model.invariants.find(({ id }) => id === properties[0])?.held;
-  return text === undefined ? undefined : { text };
+  if (properties[0] === LINEARIZABLE) return { text: 'the history is linearizable', event: lastResponse(run.trace) };
+  const invariant = run.scenario.world.model.invariants.find(({ id }) => id === properties[0]);
+  if (invariant?.held === undefined) return undefined;
+  // A liveness property, such as convergence, may not hold yet at the last response.
+  return { text: invariant.held, event: invariant.isLiveness ? run.trace.length - 1 : lastResponse(run.trace) };
 }
 
 function hasCheckedWork({ impact, judgement: { grade, hasHarm, effect } }: Facts): boolean {
