@@ -143,8 +143,8 @@ test('the ring of a rule that holds is after the checked work, and the highlight
   expect(highlight!.events.map((each) => kindOf(trace, each))).toContain('lose');
 });
 
-test('the ring of convergence does not precede the repair', async () => {
-  const { trace } = (await apply(await openBundled('read-repair'), crash('replica-2', 111))).run;
+test.each([111, 1_100])('after a crash at %i ms, the ring of convergence marks the repair', async (atMs) => {
+  const { trace } = (await apply(await openBundled('read-repair'), crash('replica-2', atMs))).run;
   const { event, result } = sentenceOf(trace)!;
   expect([result, eventCaption(trace, event)]).toEqual(['the running replicas converge', 'replica-3 stores “pasta”']);
 });

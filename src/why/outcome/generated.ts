@@ -17,7 +17,7 @@ import type { JudgedViolation, Judgement } from './judge';
 import { protectionIn } from './protection';
 import { changedResults, clientResult, durationResult, remainingError, unchangedResult } from './results';
 import type { Result } from './results';
-import { lastResponse } from './ring';
+import { lastResponse, lastStateChange } from './ring';
 import type { ObservedRun } from './safety';
 
 export interface Facts {
@@ -226,7 +226,7 @@ function heldResult(facts: Facts): Result | undefined {
   const invariant = run.scenario.world.model.invariants.find(({ id }) => id === properties[0]);
   if (invariant?.held === undefined) return undefined;
   // A liveness property, such as convergence, may not hold yet at the last response.
-  return { text: invariant.held, event: invariant.isLiveness ? run.trace.length - 1 : lastResponse(run.trace) };
+  return { text: invariant.held, event: invariant.isLiveness ? lastStateChange(run.trace) : lastResponse(run.trace) };
 }
 
 function hasCheckedWork({ impact, judgement: { grade, hasHarm, effect } }: Facts): boolean {

@@ -25,8 +25,17 @@ export function withVerdict(trace: Trace, bar: ResultBar, assumptions: readonly 
   return withSentence(trace, { highlight: { events: [event] }, ...sentence, text, event });
 }
 
-export function lastResponse({ kind, length }: Trace): number {
-  const event = kind.lastIndexOf(KIND.return, length - 1);
+export function lastResponse(trace: Trace): number {
+  return lastOfKind(trace, KIND.return);
+}
+
+export function lastStateChange(trace: Trace): number {
+  return lastOfKind(trace, KIND.state);
+}
+
+/** Returns the last event of the run if none has that kind. */
+function lastOfKind({ kind, length }: Trace, wanted: number): number {
+  const event = kind.lastIndexOf(wanted, length - 1);
   return event < 0 ? length - 1 : event;
 }
 
