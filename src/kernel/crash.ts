@@ -2,6 +2,7 @@
 import { interruptTransaction, trackMissedItem } from './client-transactions';
 import { restartClock } from './clock';
 import { KIND } from './event';
+import type { EventDetails } from './event';
 import type { PlainObject } from '../base/plain';
 import { initialState, noteNotInvoked, runRestart } from './dispatch';
 import { freezePlain } from '../base/plain';
@@ -71,7 +72,15 @@ export function restartNode(world: WorldState, node: NodeState, by?: string): vo
 export function switchPower(world: WorldState, by: string, node: NodeState, on: boolean): void {
   node.off = !on;
   if (!on && node.up) crashNode(world, node, world.current, 0, by);
-  else if (on && !node.up && node.crashedAt >= 0) restartNode(world, node, by);
+  else if (!on) recordPowerOff(world, node);
+  else if (!node.up && node.crashedAt >= 0) restartNode(world, node, by);
+}
+
+/** Records the power-off of a crashed node as a fact, because another event would change the trace hash. */
+function recordPowerOff({ log, current }: WorldState, { id }: NodeState): void {
+  if (log.kind[current] !== KIND.deliver) return;
+  const detail = log.detail(current) as EventDetails['deliver'];
+  log.amend(current, { ...detail, facts: { ...detail.facts, poweredOff: [...(detail.facts?.poweredOff ?? []), id] } });
 }
 
 /** The client also misses the items that it has not invoked yet. The deferred ones were due before the held ones. */

@@ -17,7 +17,7 @@ type Decision =
   /** The client has no usable result. */
   | { readonly do: 'refuse'; readonly reason: string };
 
-function dependsOnRead({ ifRead, readPlus }: WorkloadItem): boolean {
+export function dependsOnRead({ ifRead, readPlus }: WorkloadItem): boolean {
   return ifRead !== undefined || readPlus !== undefined;
 }
 

@@ -2,7 +2,7 @@
 import { formatMoment } from '../base/wording/time';
 import type { FaultSpec } from '../kernel/api/spec';
 import { faultText, messageRuleText } from '../scenario/fault-text';
-import { faultEvents } from '../scenario/run/fault-events';
+import { faultEvents, powerOffUs } from '../scenario/run/fault-events';
 import { captionSourceOf, eventCaption, isGroup, messageCaption } from '../trace/labels/caption';
 import { route } from '../trace/labels/caption-messages';
 import { phraseTextOf } from '../trace/labels/phrases';
@@ -84,6 +84,7 @@ function endOf(fault: FaultSpec, start: number | undefined, trace: Trace): Part 
   const isCrash = fault.kind === 'crash';
   const ends = matches(trace, isCrash ? { kind: 'restart', node: fault.node } : { kind: 'heal' });
   const event = ends.find((end) => (isCrash ? end > (start ?? Infinity) : end === trace.partner[start ?? -1]));
+  if (isCrash && staysPoweredOff(trace, start)) return { text: `${nodeText(fault.node)} stays powered off`, event };
   const when = event === undefined ? 'only after this run' : `at ${formatMoment(trace.t[event]!)}`;
   return { text: `${isCrash ? `${nodeText(fault.node)} restarts` : 'the partition heals'} ${when}`, event };
 }
@@ -98,9 +99,16 @@ function restarts(fault: Extract<FaultSpec, { kind: 'crash' }>): boolean {
   return ('atUs' in fault ? fault.restartUs : fault.restartAfterUs) !== undefined;
 }
 
+/** A node that is powered off ignores the restart of its fault. */
+function staysPoweredOff(trace: Trace, crash: number | undefined): boolean {
+  return crash !== undefined && trace.partner[crash]! < 0 && powerOffUs(trace, crash) < Infinity;
+}
+
 function clauseOf(fault: FaultSpec, event: number | undefined, trace: Trace): string {
   const withVerb = (node: string, singular: string, plural: string): string =>
     `${nodeText(node)} ${isGroup(captionSourceOf(trace), node) ? plural : singular}`;
+  if (fault.kind === 'crash' && restarts(fault) && staysPoweredOff(trace, event))
+    return `${nodeText(fault.node)} crashes and stays powered off`;
   if (fault.kind === 'crash' && restarts(fault))
     return withVerb(fault.node, 'crashes and restarts', 'crash and restart');
   if (fault.kind === 'pause' && fault.again === undefined)

@@ -378,3 +378,14 @@ test('the ring of two leaders marks the later election', async () => {
     matches(run.trace, { kind: 'state', role: 'leader' }).find((event) => run.trace.t[event]! > 222_000),
   );
 });
+
+test('a node that is powered off during its crash does not restart', async () => {
+  const original = await openBundled('split-brain-stonith');
+  const restart =
+    (atMs: number): Change =>
+    () => ({ do: 'restart', node: 'db-1', atUs: atMs * 1_000 });
+  const headlineWith = async (atMs: number) =>
+    (await apply(original, crash('db-1', 2_000), restart(atMs))).bar!.headline;
+  expect(await headlineWith(9_000)).toMatch(/^db-1 crashes and stays powered off, /);
+  expect(await headlineWith(2_500)).toMatch(/^db-1 crashes and restarts, /);
+});

@@ -3,12 +3,13 @@ import type { ChangeMenu, ChangeTime, MenuEntry, NodeTarget } from '../../base/c
 import { firstWhere } from '../../base/structures/binary-search';
 import { formatMoment, formatTime } from '../../base/wording/time';
 import { listText } from '../../trace/labels/wording';
-import { KIND, nodeOf } from '../../trace/trace';
+import { KIND, labelOf, nodeOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { faultOf } from '../edit/fault-of-event';
 import type { Gesture } from '../edit/gesture';
 import { justAfter } from '../edit/moment';
 import { disconnectedGroup } from '../edit/partitions';
+import { powerOffUs } from '../run/fault-events';
 import { suitableDurationUs } from './duration';
 import type { ChangeSetup } from './setup';
 
@@ -49,7 +50,7 @@ function entriesAt(setup: ChangeSetup, trace: Trace, point: Point): Entry[] {
   const status = lastStatusEvent(trace, point);
   const reconnect = reconnectEntries(setup, trace, point);
   if (trace.kind[status] === KIND.crash) return [...restartEntries(setup, trace, status, point), ...reconnect];
-  const operations = operationEntries(setup, point);
+  const operations = isBlocked(setup, trace, point) ? [] : operationEntries(setup, point);
   if (reconnect.length > 0) return [...reconnect, ...operations];
   return [
     { label: 'Crash', change: { do: 'crash', ...point } },
@@ -65,9 +66,9 @@ function lastStatusEvent(trace: Trace, { node, atUs }: Point): number {
     .findLastIndex((kind, event) => STATUS_KINDS.has(kind) && nodeOf(trace, event) === node);
 }
 
-/** A node that another node has powered off has no fault to end. */
+/** A node that another node has powered off has no fault to end, or ignores its end. */
 function restartEntries({ faults }: ChangeSetup, trace: Trace, crash: number, point: Point): Entry[] {
-  if (faultOf(trace, crash, faults) === undefined) return [];
+  if (faultOf(trace, crash, faults) === undefined || powerOffUs(trace, crash) < point.atUs) return [];
   return [
     { label: 'Restart', change: { do: 'restart', node: point.node, atUs: endUs(trace, trace.t[crash]!, point) } },
   ];
@@ -101,6 +102,20 @@ function pauseEntry(setup: ChangeSetup, trace: Trace, point: Point): Entry {
   const task = setup.taskFaults?.filter((fault) => fault.kind === 'pause').find(({ node }) => node === point.node);
   const forUs = task?.forUs ?? suitableDurationUs(setup, trace, lastEventAt(trace, point.atUs));
   return { label: `Pause for ${formatTime(forUs)}`, change: { do: 'pause', ...point, forUs } };
+}
+
+/** An operation that needs the result of an unanswered read blocks all later operations of its client. */
+function isBlocked({ dependentItems, reads }: ChangeSetup, trace: Trace, { node, atUs }: Point): boolean {
+  const dueTimes = dependentItems.filter(({ client }) => client === node).map((item) => item.atUs);
+  if (dueTimes.length === 0) return false;
+  const isRead = (kind: number, event: number): boolean =>
+    kind === KIND.invoke && reads.includes(labelOf(trace, event));
+  // A crash discards the read and the blocked operations.
+  const last = trace.kind
+    .subarray(0, lastEventAt(trace, atUs) + 1)
+    .findLastIndex((kind, event) => nodeOf(trace, event) === node && (kind === KIND.crash || isRead(kind, event)));
+  const isUnanswered = trace.kind[last] === KIND.invoke && trace.partner[last]! < 0;
+  return isUnanswered && dueTimes.some((dueUs) => trace.t[last]! <= dueUs && dueUs <= atUs);
 }
 
 function operationEntries({ operations }: ChangeSetup, { node, atUs }: Point): Entry[] {

@@ -3,7 +3,8 @@ import type { Plain, PlainObject } from '../../base/plain';
 import { truncatedLine } from '../../base/wording/text';
 import { formatTime } from '../../base/wording/time';
 import type { Model, ParamSpec } from '../../kernel/api/model';
-import type { FaultSpec, WorldSpec } from '../../kernel/api/spec';
+import type { FaultSpec, WorkloadItem, WorldSpec } from '../../kernel/api/spec';
+import { dependsOnRead } from '../../kernel/dependent-operations';
 import { constantArguments, usedArguments } from '../edit/used-arguments';
 import { taskFaultsOf } from '../tasks';
 
@@ -11,6 +12,10 @@ export interface ChangeSetup extends Pick<WorldSpec, 'faults' | 'starts' | 'unti
   /** The longest lease, or 0. A lease can expire without a timer. */
   readonly leaseUs: number;
   readonly operations: readonly OfferedOperation[];
+  /** The workload items that wait for the result of their client's last read. */
+  readonly dependentItems: readonly Pick<WorkloadItem, 'client' | 'atUs'>[];
+  /** The operations that count as such a read. */
+  readonly reads: readonly string[];
   /** The pauses and delays of the lesson's task, whose durations the menu adopts. */
   readonly taskFaults?: readonly FaultSpec[];
 }
@@ -36,7 +41,7 @@ const UNNAMED = /^(keys?|where|values?|text|says|amount|steps|who|service|term|n
 const QUOTED = /^(value|text|says)$/;
 
 export function changeSetupOf(world: WorldSpec): ChangeSetup {
-  const { faults, starts, nodes, untilUs, model, params } = world;
+  const { faults, starts, nodes, untilUs, model, params, workload } = world;
   const leases = Object.keys(params).filter(
     (name) => name.startsWith('lease') && model.params[name]?.type === 'duration',
   );
@@ -48,6 +53,8 @@ export function changeSetupOf(world: WorldSpec): ChangeSetup {
     taskFaults: taskFaultsOf(world),
     ...(starts && { starts }),
     operations: nodes.flatMap((node) => operationsOf(world, node)),
+    dependentItems: workload.filter(dependsOnRead).map(({ client, atUs }) => ({ client, atUs })),
+    reads: Object.keys(model.operations).filter((name) => model.operations[name]!.returnsRows),
   };
 }
 
@@ -97,6 +104,7 @@ function argumentText(name: string, value: Plain, spec: ParamSpec | undefined): 
   if (value === '' || (isOption && value === spec.default)) return '';
   if (typeof value === 'string' && QUOTED.test(name)) return `“${value}”`;
   const plain = typeof value === 'string' ? value : JSON.stringify(value);
+  if (name === 'where' && plain.startsWith('=')) return `where value ${plain}`;
   const text = spec?.type === 'duration' ? formatTime(value as number) : plain;
   return UNNAMED.test(name) ? text : `${name} ${text}`;
 }

@@ -1,7 +1,7 @@
 /** Finds the events at which a fault of a scenario takes effect. */
 import type { FaultSpec, MessageRule } from '../../kernel/api/spec';
 import { matches, matchingSends } from '../../trace/match';
-import { KIND } from '../../trace/trace';
+import { KIND, nodeOf } from '../../trace/trace';
 import type { EventDetails, Trace } from '../../trace/trace';
 
 type Fault<Kind> = Extract<FaultSpec, { readonly kind: Kind }>;
@@ -65,4 +65,15 @@ function notesOf(fault: Fault<'slow' | 'lie'>, trace: Trace): number[] {
     .filter((event) => trace.t[event]! >= fault.atUs)
     .filter((event) => (trace.detail(event) as EventDetails['note']).facts?.[fault.kind] !== undefined)
     .slice(0, 1);
+}
+
+/** Returns the time at which a node is powered off during this crash, or Infinity. */
+export function powerOffUs(trace: Trace, crash: number): number {
+  const node = nodeOf(trace, crash);
+  const end = trace.partner[crash]! < 0 ? trace.length : trace.partner[crash]!;
+  for (let event = crash; event < end; event++) {
+    if (trace.kind[event] !== KIND.deliver) continue;
+    if ((trace.detail(event) as EventDetails['deliver']).facts?.poweredOff?.includes(node)) return trace.t[event]!;
+  }
+  return Infinity;
 }

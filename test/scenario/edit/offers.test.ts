@@ -43,8 +43,28 @@ test('the entries of a node follow its status', () => {
   }
 });
 
+test('a crashed node offers Restart only until it is powered off', () => {
+  const crashed = select(lessonDraft('split-brain-stonith'), at('db-1', 2_000), 'Crash');
+  // The power switch receives its request at 4,030 ms.
+  expect([4_030, 4_031].map((ms) => labelsOf(crashed, at('db-1', ms)))).toEqual([['Restart'], []]);
+  const restartsAt = (ms: number) =>
+    eventsOf(traceOf(edited(crashed, { do: 'restart', node: 'db-1', atUs: ms * 1_000 })), KIND.restart).length;
+  expect([4_030, 4_031].map(restartsAt)).toEqual([1, 0]);
+});
+
+test('a client offers no operation while an earlier one waits for an unanswered read', () => {
+  const disconnected = select(lessonDraft('isolation-lost-update'), at('bob', 5), 'Disconnect');
+  // bob's read at 10 ms is lost, and his update at 50 ms needs its result.
+  const menus = [49, 50].map((ms) => labelsOf(disconnected, at('bob', ms)));
+  expect(menus).toEqual([['Reconnect', 'read likes'], ['Reconnect']]);
+  expect(labelsOf(disconnected, at('alice', 50))).toContain('read likes');
+  const restarted = edited(disconnected, { do: 'crash', node: 'bob', atUs: 60_000, restartUs: 70_000 });
+  expect(labelsOf(restarted, at('bob', 200))).toContain('read likes');
+});
+
 test.each([
   ['isolation-lost-update', 'bob', ['read likes']],
+  ['isolation-write-skew', 'ben', ['read where value = on call']],
   ['quorum-small', 'alice', ['get dinner', 'put dinner “pasta”']],
   ['reply-lost', 'shop', []],
 ])('in %s, %s offers its reads and self-contained operations', (id, node, operations) => {
@@ -169,7 +189,8 @@ function expectMessageEffect(label: string, send: number, before: Draft, after: 
   const fatesIn = (draft: Draft) => fatesOf(traceOf(label === 'Duplicate' ? edited(draft, longer) : draft), send);
   const [old, now] = [fatesIn(before), fatesIn(after)];
   const reason = `${label}: message ${send}`;
-  if (label === 'Duplicate') expect(now.length, reason).toBe(old.length + 1);
+  if (label === 'Duplicate')
+    expect(now.length + lostCopies(traceOf(edited(after, longer)), send), reason).toBe(old.length + 1);
   else if (label === 'Lose')
     expect(
       now.map(({ fate }) => fate),
@@ -186,4 +207,13 @@ function fatesOf(trace: Trace, send: number): { readonly fate: string; readonly 
       const { reason, arrived } = trace.detail(event) as Partial<EventDetails['lose'] & EventDetails['deliver']>;
       return { fate: reason ?? 'deliver', atUs: reason === undefined ? (arrived ?? trace.t[event]!) : Infinity };
     });
+}
+
+/** The loss of one of two copies has no event. Here, a single copy is lost only if its sender or receiver crashes. */
+function lostCopies(trace: Trace, send: number): number {
+  const fates = fatesOf(trace, send);
+  if (fates.length > 1) return 0;
+  const ends = [nodeOf(trace, send), (trace.detail(send) as EventDetails['send']).to];
+  const isDownLater = (crash: number): boolean => trace.partner[crash]! < 0 || trace.partner[crash]! > send;
+  return eventsOf(trace, KIND.crash).some((crash) => ends.includes(nodeOf(trace, crash)) && isDownLater(crash)) ? 1 : 0;
 }
