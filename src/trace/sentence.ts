@@ -7,6 +7,8 @@ export interface Sentence {
   readonly text: string;
   /** The first sentence of `text`, if the verdict of a what-if has several. */
   readonly headline?: string;
+  /** The violation as a clause, if the headline is about the user's change. It is the caption of the violation. */
+  readonly failure?: string;
   /** A failure or a cost is red, and a remedy is green. Anything else is gray, such as a failover in a log. */
   readonly kind: 'failure' | 'remedy' | 'neutral';
   /** The result in a few words, which a story writes at its ring. */

@@ -143,7 +143,7 @@ test('an operation after the end runs until its response', async () => {
 
 test('a continuation that reaches its limit names the simulated time', async () => {
   const outcome = await outcomeOfRun((await openBundled('paxos-duel')).run, undefined, NEVER);
-  expect(outcome!.text).toMatch(/^The proposals of p1 and p2 get no response after [\d.]+ s\./);
+  expect(outcome!.text).toMatch(/^The proposals of p1 and p2 do not complete within [\d.]+ s\./);
 });
 
 test('a broken assumption is named without a violation, also if the receiver is down', async () => {

@@ -166,7 +166,7 @@ describe('a remedy', () => {
 
   test('for a livelock is offered after a change too, and names the one chosen value', async () => {
     const crashed = await change('paxos-duel', { do: 'crash', node: 'a1', atUs: 116_000 });
-    expect(crashed.text).toMatch(/^The proposals of p1 and p2 still get no response/);
+    expect(crashed.text).toMatch(/^The proposals of p1 and p2 still do not complete/);
     expect(explain(crashed.run.scenario!)).toContain('What prevents it\n- A random backoff.');
     expect((await change('paxos-duel', param('backoff', 'random'))).text).toContain('return the same result, “blue”');
   });

@@ -18,6 +18,7 @@ import { kindOf, nodeOf } from '../../src/trace/trace';
 import type { Trace } from '../../src/trace/trace';
 import { extraFaults } from '../../src/why/fault-effect';
 import { withVerdict } from '../../src/why/outcome/ring';
+import { stepsOf } from '../../src/why/steps';
 import { openBundled, tryWhatIf } from './what-if-trials';
 import type { Opened, Trial } from './what-if-trials';
 
@@ -40,6 +41,10 @@ function disconnect(node: string, atMs: number): Change {
     const others = header.nodes.map(({ id }) => id).filter((id) => id !== node);
     return { do: 'partition', atUs: atMs * 1_000, cut: { groups: [[node], others] } };
   };
+}
+
+function pause(node: string, atMs: number, forMs: number): Change {
+  return () => ({ do: 'pause', node, atUs: atMs * 1_000, forUs: forMs * 1_000 });
 }
 
 function set(name: string, value: string | number | boolean): Change {
@@ -65,7 +70,7 @@ const CASES: readonly (readonly [id: string, change: Change, kind: string, text:
   ['two-generals', lose({}), 'neutral', / “attack at dawn” is lost, so Ada and Ben stay\..* the original failure\.$/],
   ['raft-election', crash('s5', 202), 'remedy', /^s5 crashes, but s4 is still the leader\. No term has two leaders\.$/],
   ['shard-hash-hot-key', crash('shard-1', 13), 'neutral', /^shard-1 crashes, so all 4 writes time out\.(?!.*hot spot)/],
-  ['rebalance-partitions', lose({ type: 'Map' }), 'neutral', /so the planner’s rebalancing gets no response\./],
+  ['rebalance-partitions', lose({ type: 'Map' }), 'neutral', /so the planner’s rebalancing does not complete\./],
   ['raft-lock-service', lose({ type: 'ClientRequest' }), 'remedy', /app-7 retries, so app-7 gets “owner: app-9”/],
   ['transfer-crash', lose({ type: 'Put' }), 'neutral', /so alice’s transfer times out\. This only hides/],
   ['commit-in-doubt', crash('tm', 1), 'neutral', /tm never asks a, b and c to prepare/],
@@ -75,7 +80,12 @@ const CASES: readonly (readonly [id: string, change: Change, kind: string, text:
     'failure',
     /^a crashes, .*: the transaction is still in doubt, and holds locks on b, c\./,
   ],
-  ['raft-stale-term', crash('s1', 208), 'remedy', /^s1 crashes, but alice’s write succeeds in a longer run\./],
+  [
+    'raft-stale-term',
+    crash('s1', 208),
+    'remedy',
+    /^s1 crashes, but alice’s write still succeeds only in a longer run\./,
+  ],
   ['leader-fails', lose({ type: 'Ok' }), 'failure', /Another failure remains: .* leader\./],
   ['read-repair', lose({ type: 'Get', to: 'replica-3' }), 'failure', /new failure: .* replica-3 has nothing/],
   ['follower-catches-up', lose({ type: 'Start' }), 'neutral', /so the standby never flushes entry 2 to its disk\.$/],
@@ -128,6 +138,15 @@ test.for<readonly [id: string, text: RegExp, change: Change]>([
   ['commit-in-doubt', /hides the original failure: tm does not crash in this run\.$/, lose({ type: 'Prepare' })],
   ['commit-in-doubt', /hides the original failure\.$/, crash('tm', 1)],
   ['isolation-write-skew', /assumes that every response arrives\./, lose({ type: 'Done' })],
+  ['last-write-loses', /^node-2 is paused for 10 ms, and the run still fails: /, pause('node-2', 11, 10)],
+  // The database commits at 90 ms.
+  [
+    'isolation-write-skew-locks',
+    /commit is interrupted: its request has arrived, but the response is lost\./,
+    crash('anna', 81),
+  ],
+  ['paxos-duel', /the proposals of p1 and p2 still do not complete/, pause('a3', 86, 50)],
+  ['isolation-lost-update', /so bob’s read gets no response\./, disconnect('bob', 5)],
   ['timeout-short', /^node-2 crashes, which causes a new failure: both nodes are suspected\./, crash('node-2', 1)],
   ['frame-lost-tcp', /^bob crashes, which causes a new failure: .* frames 1, 2, 3\.$/, crash('bob', 25)],
   ['frame-lost-tcp', /: TCP has not played frames 2, 3\./, crash('bob', 59)],
@@ -339,7 +358,7 @@ test('a verdict claims nothing about the time after a pending timer', async () =
   const { bar, draft } = await apply(await openBundled('cache-herd-lease'), lose({ type: 'Fill' }));
   const { trace } = runScenario({ ...draft.scenario, world: { ...draft.scenario.world, untilUs: 11_000_000 } });
   const responseUs = trace.t[find(trace, { kind: 'return', node: 'web-2' })]!;
-  const claimedSeconds = Number(/get no response after ([\d.]+).s\.$/.exec(bar!.text)?.[1]);
+  const claimedSeconds = Number(/do not complete within ([\d.]+).s\.$/.exec(bar!.text)?.[1]);
   expect(claimedSeconds * 1_000_000).toBeLessThan(responseUs);
   expect([bar!.text, bar!.details].join()).not.toContain('never');
 });
@@ -388,4 +407,26 @@ test('a node that is powered off during its crash does not restart', async () =>
     (await apply(original, crash('db-1', 2_000), restart(atMs))).bar!.headline;
   expect(await headlineWith(9_000)).toMatch(/^db-1 crashes and stays powered off, /);
   expect(await headlineWith(2_500)).toMatch(/^db-1 crashes and restarts, /);
+});
+
+test('the step of a violation states it, although the headline is about the change', async () => {
+  const { bar, run } = await apply(await openBundled('reads-go-back'), crash('leader', 26));
+  const steps = stepsOf(run.trace);
+  expect(bar!.headline).toMatch(/^The leader crashes, so /);
+  expect(steps.captionOf(steps.stepOf(bar!.violation!))).toBe('The client reads nothing after reading “nice”.');
+});
+
+test('a new operation that makes another one time out is not green', async () => {
+  const args = { from: 'standby-1' };
+  const readAt =
+    (atMs: number): Change =>
+    () => ({ do: 'add-operation', client: 'alice', op: 'read', args, atUs: atMs * 1_000 });
+  const original = await openBundled('replication-semi-synchronous');
+  // The scenario crashes the primary after alice's first response, which is now that of the read.
+  const { bar } = await apply(original, readAt(36));
+  expect(bar).toMatchObject({
+    kind: 'neutral',
+    text: expect.stringMatching(/write now times out.* at 56 ms instead of 62 ms/),
+  });
+  expect((await apply(original, readAt(600))).bar!.kind).toBe('remedy');
 });

@@ -12,6 +12,8 @@ import type { EventDetails, Plain, Trace } from '../../trace/trace';
 import type { Scenario } from '../scenario';
 import { electorateOf, firstRequestOf, missedQuorumOf } from './quorum-facts';
 import type { Electorate, MissedQuorum } from './quorum-facts';
+import { responseFateOf } from './response-fate';
+import type { ResponseFate } from './response-fate';
 import { rejoinAt } from './rejoins';
 import type { Rejoin } from './rejoins';
 import { headerOf } from './run';
@@ -37,6 +39,8 @@ export interface Operation {
   /** For an operation without success: the time at which its first request arrives or is lost. */
   requestedUs?: number | undefined;
   missedQuorum?: MissedQuorum | undefined;
+  /** For an operation without success: the fate of the direct responses to its requests, if it has any. */
+  responseFate?: ResponseFate | undefined;
   result?: Plain | undefined;
   /** The caption of a response with a result, or of one without a request. Only the first operations have one. */
   caption?: string;
@@ -215,12 +219,14 @@ function operationsOf(model: WorldSpec['model'], trace: Trace, computed: WorldSp
     }
   }
   for (const [k, operation] of operations.slice(0, MAX_CAPTIONS).entries())
-    if (operation.status !== 'ok' && operation.status !== 'crashed') addProgress(operation, trace, invocations[k]!);
+    if (operation.status !== 'ok') addProgress(operation, trace, invocations[k]!);
   return operations;
 }
 
 /** Records how far an operation without success has got. */
 function addProgress(operation: Operation, trace: Trace, invocation: number): void {
+  operation.responseFate = responseFateOf(trace, invocation);
+  if (operation.status === 'crashed') return;
   const end = operation.status === 'unanswered' ? trace.length : operation.event;
   const request = firstRequestOf(trace, invocation, end);
   operation.requestedUs = trace.t[trace.partner[request] ?? -1];

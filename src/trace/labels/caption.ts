@@ -153,7 +153,7 @@ function violationCaption(
   if (cause !== undefined) return statementText(violation);
   const sentence = source.sentence?.();
   return sentence?.kind === 'failure' && events.includes(sentence.event)
-    ? asSentence(sentence.headline ?? sentence.text)
+    ? asSentence(sentence.failure ?? sentence.headline ?? sentence.text)
     : statementText(violation);
 }
 

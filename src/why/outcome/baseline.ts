@@ -54,3 +54,7 @@ export function baselineOf(original: ObservedRun): Baseline {
     writtenKind: writtenKindOf(original),
   };
 }
+
+export function hasAddedOperation({ scenario }: ObservedRun, { workloadLength }: Baseline): boolean {
+  return scenario.world.workload.length > workloadLength;
+}

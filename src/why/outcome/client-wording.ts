@@ -18,6 +18,8 @@ const PREDICATES = {
   unanswered: ['gets no response', 'get no response'],
   crashed: ['is interrupted by the crash', 'are interrupted by a crash'],
 } as const;
+/** The predicate of an operation that gets responses, such as rejections, but no result. */
+const INCOMPLETE = ['does not complete', 'do not complete'] as const;
 
 /** How a fact relates to the earlier run. `implied` has no adverb, and `caused` follows the name of a fault. */
 export type Relation = 'changed' | 'unchanged' | 'implied' | 'caused';
@@ -127,20 +129,20 @@ function statusChangeText(
   const { count, totals, isNew, clients, example } = difference;
   const operation = example.after!;
   const adverb = isNew || status === 'crashed' ? '' : ADVERBS[relation];
-  if (status === 'crashed' && relation === 'caused')
-    return `${subjectText(difference)} ${count === 1 ? 'is' : 'are'} interrupted`;
+  if (status === 'crashed' && relation === 'caused') return interruptionText(difference);
   const alike = difference.all.filter(({ client, name }) => clients.includes(client) && name === operation.name);
   // “1 of 70 visits” would read as the total.
   const isCounted = !isNew && alike.length > MAX_NAMED && totals.before > 0;
-  const wait = status === 'unanswered' ? waitText(times) : '';
-  const plural = `${adverb}${PREDICATES[status][1]}${wait}`;
+  const predicates = predicatesOf(status, difference.operations);
+  const wait = status === 'unanswered' ? waitText(times, predicates === INCOMPLETE ? 'within' : 'after') : '';
+  const plural = `${adverb}${predicates[1]}${wait}`;
   // If the clients already had this status, the totals say more than the operations that changed.
   const isOneMore = count === 1 && totals.after === totals.before + 1;
   const hasTotals = !isNew && status !== 'ok' && totals.before > 0 && Math.max(totals.before, totals.after) > 1;
   if (isCounted || (hasTotals && !isOneMore)) {
     const old = totals.before === totals.after ? 'as many as before' : `before: ${grouped(totals.before)}`;
     const operations = difference.all.filter((each) => each.status === status && clients.includes(each.client));
-    const predicate = operations.length === 1 ? adverb + PREDICATES[status][0] : plural;
+    const predicate = operations.length === 1 ? adverb + predicates[0] : plural;
     return `${subjectText({ ...difference, operations })} ${predicate} (${old})`;
   }
   if (count === 1) return `${subjectText(difference)} ${adverb}${statusText(operation, times)}${wait}`;
@@ -151,18 +153,32 @@ function statusChangeText(
   return `${subjectText(difference)} ${plural}${hasReason ? `, the first with ${valueText(operation.result)}` : ''}`;
 }
 
-function statusText({ status, result, returnedUs = 0 }: Operation, { untilUs }: RunTimes): string {
+/** “Interrupted” alone reads as undone, although a server may have executed the request. */
+function interruptionText(difference: ClientDifference): string {
+  const subject = subjectText(difference);
+  if (difference.count > 1) return `${subject} are interrupted`;
+  const hasLostResponse = difference.example.after!.responseFate === 'lost';
+  return `${subject} is interrupted${hasLostResponse ? ': its request has arrived, but the response is lost' : ''}`;
+}
+
+function predicatesOf(status: Operation['status'], operations: readonly Operation[]): readonly [string, string] {
+  const hasResponse = operations.some(({ responseFate }) => responseFate === 'delivered');
+  return status === 'unanswered' && hasResponse ? INCOMPLETE : PREDICATES[status];
+}
+
+function statusText(operation: Operation, { untilUs }: RunTimes): string {
+  const { status, result, returnedUs = 0 } = operation;
   const when = returnedUs > untilUs ? ' in a longer run' : '';
   if (status === 'fail' && result === 'aborted') return `aborts${when}`;
   const reason = status === 'fail' && typeof result === 'string' ? ` (${proseValue(result)})` : '';
-  return PREDICATES[status][0] + when + reason;
+  return predicatesOf(status, [operation])[0] + when + reason;
 }
 
 /** Returns the simulated time, rounded down to two digits, if a response could still follow it. */
-function waitText({ limitUs }: RunTimes): string {
+function waitText({ limitUs }: RunTimes, preposition: 'after' | 'within'): string {
   if (limitUs === undefined) return '';
   const digits = String(limitUs);
-  return ` after ${formatMoment(Number(digits.slice(0, 2).padEnd(digits.length, '0')))}`;
+  return ` ${preposition} ${formatMoment(Number(digits.slice(0, 2).padEnd(digits.length, '0')))}`;
 }
 
 /** Only the model's caption has the unit of a number, or the meaning of a record. */

@@ -8,6 +8,7 @@ import { extraFaults, repairsOf } from '../fault-effect';
 import { lostQuorumText } from '../lost-quorum';
 import type { MissingStep } from '../missing-step';
 import { unmatchedIn } from '../work-done';
+import { hasAddedOperation } from './baseline';
 import type { Baseline } from './baseline';
 import { faultFreeKey } from './change';
 import { clientDifferences, differencesOf, isSkipped, isTime, pairOperations } from './clients';
@@ -42,7 +43,7 @@ interface Impact {
   readonly missingStep: MissingStep | undefined;
   /** The result of `lostQuorumText`, unless the original run has one too. */
   readonly lostQuorum: string | undefined;
-  /** Whether an added fault causes an error, or prevents a result or the work that the rule checks. */
+  /** Whether an added fault or operation causes an error, or a fault prevents a result or the work that the rule checks. */
   readonly isHarmed: boolean;
   readonly hasCheckedRule: boolean;
 }
@@ -103,7 +104,7 @@ function impactOf(run: ObservedRun, baseline: Baseline, judgement: Judgement, ha
   const hasCheckedWork = hasAddedFault
     ? !lacksWork && (effect?.hidesViolation === true ? !judgement.hasHarm : isDone)
     : !lacksDecision(nodes) && (isDone || grade === 'protected' || grade === 'price');
-  const isHarmed = hasAddedFault && (hasError || lacksWork);
+  const isHarmed = hasAddedFault ? hasError || lacksWork : hasError && hasAddedOperation(run, baseline);
   const hasCheckedRule = judgement.isDecided && isChecked && hasCheckedWork;
   const clients = clientDifferences(after, before);
   return { after, pairs, clients, nodes, missingStep, lostQuorum, isHarmed, hasCheckedRule };

@@ -118,10 +118,13 @@ export function warningsOf(facts: Facts, outcome: ObservedOutcome, written?: Wri
   const isUndecided = safety.kind === 'undecided' && failures.length === 0;
   const statesLaterFailure = written === undefined && judgement.upcoming !== undefined;
   const luck = isTradeOff || statesLaterFailure ? undefined : luckText(facts, outcome);
+  // An added operation can trigger the scenario's crash earlier, which then harms another operation.
+  const dependsOnCrashTime =
+    safety.kind === 'gone' ? safety.recurrence !== undefined : facts.impact.isHarmed && !facts.hasAddedFault;
   return [
     { essential: isUndecided ? 'The consistency check has no result' : undefined },
     { essential: ruleRecovery(run, baseline.rule) === undefined ? recoveriesOf(run.trace)[0]?.text : undefined },
-    safety.kind === 'gone' ? safety.recurrence && movedCrashText(outcome) : undefined,
+    dependsOnCrashTime ? movedCrashText(outcome) : undefined,
     isTradeOff || written?.isComplete === true ? undefined : unprovenText(outcome),
     { essential: written && luck && coversLuck(written, luck, outcome) ? undefined : luck },
     { essential: scriptedText(outcome) },

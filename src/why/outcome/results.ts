@@ -8,6 +8,7 @@ import { MAX_RESULT_CHARS } from '../../trace/sentence';
 import type { Trace } from '../../trace/trace';
 import { leadersWithQuorum } from '../lost-quorum';
 import { isReceipt, missingStepText } from '../missing-step';
+import { hasAddedOperation } from './baseline';
 import { clientLabel, clientsText } from './client-wording';
 import type { Relation } from './client-wording';
 import { clientDifferences, differencesOf, isTime, pairOperations, responseUs, slowestSuccess } from './clients';
@@ -28,7 +29,7 @@ export interface Result {
 }
 
 function addedOperations({ run, baseline, impact: { after } }: Facts): Operation[] {
-  if (run.scenario.world.workload.length <= baseline.workloadLength) return [];
+  if (!hasAddedOperation(run, baseline)) return [];
   return pairOperations(after, baseline.milestones).flatMap((pair) => (pair.before ? [] : pair.after!));
 }
 
@@ -177,5 +178,5 @@ export function unchangedResult({ run: { trace }, impact: { after, nodes } }: Fa
   const [first] = operations;
   if (operations.length > 1 || first!.status !== 'ok') return { text: 'each operation has the same result', label: '' };
   const isDrawn = first!.returnedUs! <= after.untilUs;
-  return { text: `${operationText(first!)} ${isDrawn ? 'still succeeds' : 'succeeds in a longer run'}`, label: '' };
+  return { text: `${operationText(first!)} still succeeds${isDrawn ? '' : ' only in a longer run'}`, label: '' };
 }
