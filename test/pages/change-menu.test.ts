@@ -178,6 +178,17 @@ describe('in the player', () => {
     expect(await page.getByRole('alert').count()).toBe(0);
   });
 
+  test('a change by hand keeps the task in view', async () => {
+    const view = await open(kind);
+    await view.goToEnding();
+    await view.clickOn('s1');
+    await view.press('menuitem', 'Crash');
+    expect(await view.page.locator('.try:visible').allInnerTexts()).toEqual([
+      expect.stringMatching(/^Can s4 still win/),
+    ]);
+    await view.screenshot('task');
+  });
+
   test('before the ending, a tap opens the menu only on a head, and the hidden future has none', async () => {
     const view = await open(kind, { hasTouch: true, colorScheme: 'dark' });
     const { page, menu } = view;

@@ -18,11 +18,13 @@ export function buttonsTemplate(player: Player, { experiments }: Page): View {
   });
 }
 
-/** Keeps the task in view while the reader steps through its run. */
-export function taskDock({ whatIf }: Player, { lesson }: Page): View {
-  return whatIf?.experiment?.of === 'task'
-    ? html`<div class="task-dock">${taskTemplate(lesson!.ending)}</div>`
-    : nothing;
+/** Keeps the task in view while the reader steps through its run, or does it by hand. */
+export function taskDock({ whatIf, isControlled }: Player, { lesson, experiments }: Page): View {
+  if (whatIf === undefined) return nothing;
+  const hasFaultTask = experiments?.buttons.some(({ gesture }) => gesture.do !== 'set-controls') === true;
+  const isByHand = whatIf.experiment === undefined && !isControlled && hasFaultTask;
+  const isDoingTask = isByHand || whatIf.experiment?.of === 'task';
+  return isDoingTask ? html`<div class="task-dock">${taskTemplate(lesson!.ending)}</div>` : nothing;
 }
 
 /** Returns undefined until the reader has seen the lesson's own result. */
