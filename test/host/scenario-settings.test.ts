@@ -34,6 +34,11 @@ function applyInput(draft: Draft, id: string, text?: string): readonly string[] 
 }
 
 describe('settings', () => {
+  it('leave the default out of their description, because the panel adds it', () => {
+    expect(allSettings(draftOf()).filter(({ summary }) => summary.includes('Default:'))).toEqual([]);
+    expect(settingById(draftOf(), 'until').default).toBe('60s');
+  });
+
   it('list model and scenario settings with description, range and default', { tags: 'slow' }, () => {
     const draft = draftOf(
       'params: { retries: 2 }',

@@ -20,6 +20,8 @@ import { latencyParts, describeLatency, withKind, withPart, LATENCY_KINDS } from
 
 const PARAM = 'param.';
 const LATENCY = 'latency.';
+/** A longer run can have the same story. */
+const ROUTINE_MESSAGES = 'The story omits routine messages, such as heartbeats. View > Everything shows them.';
 
 /** Returns all settings with their current values. */
 export function settingsOf(draft: Draft): SettingsPage {
@@ -194,8 +196,10 @@ function shapeOf(id: string): ShapeData | undefined {
   return fieldOf(id)?.shape;
 }
 
+/** The panel states the default itself. */
 function summaryOf(id: string): string {
-  return fieldOf(id)?.summary ?? '';
+  const summary = fieldOf(id)?.summary.replace(/ Default: .*$/, '') ?? '';
+  return id === 'until' ? `${summary} ${ROUTINE_MESSAGES}` : summary;
 }
 
 function fieldOf(id: string): RecordData['fields'][string] | undefined {
