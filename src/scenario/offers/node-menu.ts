@@ -81,9 +81,10 @@ function reconnectEntries({ faults }: ChangeSetup, trace: Trace, point: Point): 
     .filter((fault) => fault.kind === 'partition')
     .filter((fault) => fault.atUs <= atUs && atUs < (fault.untilUs ?? Infinity) && disconnectedGroup(fault.cut, node));
   if (partitions.length === 0) return [];
-  const nodes = [...new Set(partitions.flatMap(({ cut }) => disconnectedGroup(cut, node)!))];
+  const group = new Set(partitions.flatMap(({ cut }) => disconnectedGroup(cut, node)!));
+  const others = [...group].filter((id) => id !== node);
   const startUs = Math.max(...partitions.map((fault) => fault.atUs));
-  const label = nodes.length === 1 ? 'Reconnect' : `Reconnect ${listText(nodes)}`;
+  const label = others.length === 0 ? 'Reconnect' : `Reconnect, together with ${listText(others)}`;
   return [{ label, change: { do: 'reconnect', node, atUs: endUs(trace, startUs, point) } }];
 }
 

@@ -43,6 +43,10 @@ test('the entries of a node follow its status', () => {
   }
 });
 
+test('Reconnect names the other nodes on the same side of the partition', () => {
+  expect(labelsOf(lessonDraft('split-brain'), at('db-1', 6_000))).toEqual(['Reconnect, together with alice']);
+});
+
 test('a crashed node offers Restart only until it is powered off', () => {
   const crashed = select(lessonDraft('split-brain-stonith'), at('db-1', 2_000), 'Crash');
   // The power switch receives its request at 4,030 ms.
@@ -161,7 +165,7 @@ const EVENT_OF_VERB: Readonly<Record<string, string>> = {
 };
 
 function expectNodeEffect(label: string, node: string, atUs: number, trace: Trace): void {
-  const verb = label.split(' ')[0]!;
+  const verb = label.split(/[ ,]/)[0]!;
   const kind = EVENT_OF_VERB[verb];
   const isEffect = (event: number): boolean => {
     if (kindOf(trace, event) !== kind || trace.t[event] !== atUs) return false;
