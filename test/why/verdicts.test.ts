@@ -142,7 +142,7 @@ test.for<readonly [id: string, text: RegExp, change: Change]>([
   // The database commits at 90 ms.
   [
     'isolation-write-skew-locks',
-    /commit is interrupted: its request has arrived, but the response is lost\./,
+    /commit is interrupted, although a server responds to its request\./,
     crash('anna', 81),
   ],
   ['paxos-duel', /the proposals of p1 and p2 still do not complete/, pause('a3', 86, 50)],

@@ -158,7 +158,7 @@ function interruptionText(difference: ClientDifference): string {
   const subject = subjectText(difference);
   if (difference.count > 1) return `${subject} are interrupted`;
   const hasLostResponse = difference.example.after!.responseFate === 'lost';
-  return `${subject} is interrupted${hasLostResponse ? ': its request has arrived, but the response is lost' : ''}`;
+  return `${subject} is interrupted${hasLostResponse ? ', although a server responds to its request' : ''}`;
 }
 
 function predicatesOf(status: Operation['status'], operations: readonly Operation[]): readonly [string, string] {
