@@ -161,7 +161,7 @@ describe.each(VIEWS)('the $diagram diagram of the $app', (kind: View) => {
     await page.keyboard.press('Shift+C');
     await menu.waitFor();
     await view.screenshot('step');
-    for (const key of ['ArrowUp', 'Enter', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+    for (const key of ['ArrowUp', 'Enter', 'Enter']) await page.keyboard.press(key);
     await expect.poll(view.banner).toMatch(/is lost; s5 crashes at/);
   });
 });

@@ -29,6 +29,7 @@ interface MenuOptions<Change> {
 const OFFSET_PX = 14;
 const MARGIN_PX = 6;
 const MODIFIER_KEYS: readonly string[] = ['Shift', 'Control', 'Alt', 'Meta'];
+const CLOSING_KEYS: readonly string[] = ['Escape', 'Tab', 'PageUp', 'PageDown'];
 
 let closeOpenMenu: (() => void) | undefined;
 
@@ -59,20 +60,38 @@ export function openChangeMenu<Change>({ menus, anchor, apply, showMore }: MenuO
   });
   element.addEventListener('keydown', onKeyDown);
   addEventListener('resize', close);
+  /** The index of the target whose entries have replaced the list of targets. */
+  let submenu: number | undefined;
   if (menus.length === 1) showEntries(0);
   else showTargets();
 
   function showTargets(): void {
     const item = ({ title }: ChangeMenu<Change>, index: number): TemplateResult =>
-      html`<button role="menuitem" aria-haspopup="menu" tabindex="-1" @click=${() => showEntries(index)}><bdi>${title}</bdi></button>`;
+      html`<button role="menuitem" aria-haspopup="menu" tabindex="-1" @click=${(click: MouseEvent) => openSubmenu(index, click)}><bdi>${title}</bdi></button>`;
     show('Select what to change', menus.map(item));
+  }
+
+  function openSubmenu(index: number, { detail }: MouseEvent): void {
+    submenu = index;
+    showEntries(index);
+    const isFromKeyboard = detail === 0;
+    if (isFromKeyboard) itemsOf(element)[0]!.focus();
+  }
+
+  function closeSubmenu(): void {
+    if (submenu === undefined) return;
+    showTargets();
+    itemsOf(element)[submenu]!.focus();
+    submenu = undefined;
   }
 
   function showEntries(index: number): void {
     const { title, entries } = menus[index]!;
     show(title, [
       entries.map(({ label, change }) => entryTemplate(label, () => apply(change))),
-      entries.length === 0 ? html`<div role="menuitem" aria-disabled="true">No change applies here</div>` : nothing,
+      entries.length === 0
+        ? html`<div role="menuitem" aria-disabled="true" tabindex="-1">No change applies here</div>`
+        : nothing,
       showMore === undefined ? nothing : html`<hr />${entryTemplate('More…', () => showMore(index))}`,
     ]);
   }
@@ -99,13 +118,15 @@ export function openChangeMenu<Change>({ menus, anchor, apply, showMore }: MenuO
     if (event.ctrlKey || event.metaKey || event.altKey || /^F\d/.test(key)) return close();
     event.preventDefault();
     event.stopPropagation();
-    const items = [...element.querySelectorAll('button')];
+    const items = itemsOf(element);
     const focused = items.find((item) => item === document.activeElement);
     const selects = key === 'Enter' || key === ' ' || (key === 'ArrowRight' && focused?.ariaHasPopup === 'menu');
+    // A held key must not open a submenu and also apply its first entry.
+    if (selects && event.repeat) return;
     if (selects && focused !== undefined) focused.click();
-    else if (key === 'Escape' || key.startsWith('Page') || (selects && !event.repeat)) close();
-    else if (key === 'ArrowLeft' && menus.length > 1) showTargets();
-    else itemOfKey(event, items, focused === undefined ? -1 : items.indexOf(focused))?.focus();
+    else if (selects || CLOSING_KEYS.includes(key)) close();
+    else if (key === 'ArrowLeft') closeSubmenu();
+    else itemOfKey(key, items, focused === undefined ? -1 : items.indexOf(focused))?.focus();
   }
 
   function close(): void {
@@ -130,15 +151,15 @@ export function anchorBelow(element: Element): MenuAnchor {
   return { x: left, y: bottom + MARGIN_PX };
 }
 
+function itemsOf(menu: HTMLElement): HTMLElement[] {
+  return [...menu.querySelectorAll<HTMLElement>('[role="menuitem"]')];
+}
+
 /** A character selects the next entry that starts with it. */
-function itemOfKey(
-  { key, shiftKey }: KeyboardEvent,
-  items: readonly HTMLElement[],
-  current: number,
-): HTMLElement | undefined {
+function itemOfKey(key: string, items: readonly HTMLElement[], current: number): HTMLElement | undefined {
   const following = [...items.slice(current + 1), ...items];
-  if (key === 'ArrowUp' || (key === 'Tab' && shiftKey)) return items.at(Math.max(current, 0) - 1);
-  if (key === 'ArrowDown' || key === 'Tab') return following[0];
+  if (key === 'ArrowUp') return items.at(Math.max(current, 0) - 1);
+  if (key === 'ArrowDown') return following[0];
   if (key === 'Home' || key === 'End') return items.at(key === 'Home' ? 0 : -1);
   return following.find(({ textContent }) => textContent[0]?.toLowerCase() === key.toLowerCase());
 }
