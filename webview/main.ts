@@ -3,9 +3,13 @@ import './webview.css';
 import { startApp } from './shell/app';
 import { defineControls } from './controls';
 import type { PageStart } from './store/host/transport';
+import { createViewScope } from './ui/view-scope';
 
 /** Defined by the page's inline script. Ends its buffering. */
 declare function takePageStart(): PageStart;
 
 defineControls();
-startApp(document.getElementById('app') ?? document.body, takePageStart());
+startApp(
+  createViewScope(document.getElementById('app') ?? document.body, new AbortController().signal),
+  takePageStart(),
+);

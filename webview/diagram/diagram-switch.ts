@@ -10,7 +10,7 @@ import type { TimelineView } from './timeline/timeline-view';
 import { createTreeView } from './tree/tree-view';
 
 export function createDiagramSwitch(options: DiagramOptions, requestRender: () => void): Diagram {
-  const { store, find, laneActions } = options;
+  const { scope, store, find, laneActions } = options;
   const events = createDiagram(options);
   const source = createTimelineSource(store, requestRender);
   let timeline: TimelineView | undefined;
@@ -45,9 +45,9 @@ export function createDiagramSwitch(options: DiagramOptions, requestRender: () =
     // A long trace shows its events until its timeline is built.
     const built = showsTimeline(store) ? source() : undefined;
     if (built !== undefined && built !== judged) chooseDefault(built);
-    if (showsTree(store)) return (tree ??= createTreeView(store, find));
+    if (showsTree(store)) return (tree ??= createTreeView(scope, store, find));
     if (built === undefined) return events;
-    return (timeline ??= createTimelineView({ store, find, laneActions, timeline: source }));
+    return (timeline ??= createTimelineView({ scope, store, find, laneActions, timeline: source }));
   }
 
   /** The story of the whole trace decides. A trace that grows can change to the tree, but never back. */

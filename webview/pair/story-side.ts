@@ -20,8 +20,10 @@ import { DEFAULT_VIEW } from '../store/view/view-state';
 import type { FrameQueue } from '../ui/frame-queue';
 import { createSidePicture } from './side-picture';
 import type { PanelsFactory, SequenceFactory } from './side-picture';
+import type { ViewScope } from '../ui/view-scope';
 
 export interface SideOptions {
+  readonly scope: ViewScope;
   readonly transport: Transport;
   readonly frames: FrameQueue;
   readonly glossary: Glossary;
@@ -54,7 +56,7 @@ const NO_EDITS: ScenarioEditClient = {
 
 /** `onLoaded` is called when the result of `has` may have changed. */
 export function createStorySide(
-  { transport, frames, glossary, createPanels, createSequence, requestRender }: SideOptions,
+  { scope, transport, frames, glossary, createPanels, createSequence, requestRender }: SideOptions,
   onLoaded: () => void,
   otherLanes: () => Lanes | undefined,
 ): StorySide {
@@ -66,6 +68,7 @@ export function createStorySide(
   });
   const clocks = createClocks(store, (run) => transport.request('clockChanges', { run }));
   const diagram = createDiagram({
+    scope,
     store,
     clocks,
     causal: createCausal(store),

@@ -23,15 +23,17 @@ import { persistViewState } from './persist-view-state';
 import { scheduleRenders } from './render-scheduler';
 import { createServices } from './services';
 import type { Services } from './services';
+import type { ViewScope } from '../ui/view-scope';
 
-export function startApp(root: HTMLElement, start: PageStart): void {
+export function startApp(scope: ViewScope, start: PageStart): void {
+  const { root, signal } = scope;
   const transport = connect(
     start,
     (message) => handleMessage(services, components, undo, message),
     (isResponsive) => updateHostBanner(isResponsive),
   );
-  const services = createServices(transport, root.dataset['left']);
-  const components = createComponents(root, services, {
+  const services = createServices(scope, transport, root.dataset['left']);
+  const components = createComponents(services, {
     requestRender: () => scheduler.requestRender(),
     requestSideRender: () => scheduler.requestSideRender(),
   });
@@ -42,11 +44,11 @@ export function startApp(root: HTMLElement, start: PageStart): void {
 
   const { folder = '', file = '' } = root.dataset;
   backUpDraft(store, { folder, file }, !transport.getState());
-  persistViewState(store, (view) => transport.setState({ ...view, savedAt: Date.now() }));
+  persistViewState(scope, store, (view) => transport.setState({ ...view, savedAt: Date.now() }));
   reportSteps(services);
   followNewest(store, (isHeld) => transport.send({ type: 'hold', isHeld }));
   pinOnStep(store, (trace) => transport.send({ type: 'pinTrace', trace }));
-  const undo = keepUndoInPage(changeLine, (isEditing) => transport.send({ type: 'editingField', isEditing }));
+  const undo = keepUndoInPage(scope, changeLine, (isEditing) => transport.send({ type: 'editingField', isEditing }));
   handlePanelEvents(root, services, components);
   const onKeyDown = createKeyHandler({
     store,
@@ -57,7 +59,7 @@ export function startApp(root: HTMLElement, start: PageStart): void {
     change: changeLine.requestEdit,
     openChangeMenu: components.changeMenu.openAtStep,
     addNote: () => runNoteAction(services, side, { what: 'addNote' }),
-    typeIntoNote: manageNoteFocus(store, components),
+    typeIntoNote: manageNoteFocus(scope, store, components),
     answer: side.visit.choose,
     moves: side.moves,
     openNext: side.next.open,
@@ -69,10 +71,12 @@ export function startApp(root: HTMLElement, start: PageStart): void {
     zoom: diagram.zoom,
     page: components.page,
   });
-  document.addEventListener('keydown', onKeyDown);
-  document.addEventListener('visibilitychange', () => {
-    if (player.playing && !isPageVisible()) player.toggle();
-  });
+  scope.onInput(document, 'keydown', onKeyDown);
+  const pause = (): void => {
+    if (player.playing) player.toggle();
+  };
+  document.addEventListener('visibilitychange', () => isPageVisible() || pause(), { signal });
+  scope.onEnd(pause);
   reportUncaughtErrors((message) => transport.send({ type: 'defect', message }));
   scheduler.requestRender();
   // The first run is laid out once, for the sizes that the parts of the page measure in the first frame.

@@ -60,12 +60,9 @@ export interface RenderRequests {
   requestSideRender(): void;
 }
 
-export function createComponents(
-  root: HTMLElement,
-  services: Services,
-  { requestRender, requestSideRender }: RenderRequests,
-): Components {
-  const { transport, store, frames, clocks, causal, sideTabs, laneActions, find, skew, glossary } = services;
+export function createComponents(services: Services, { requestRender, requestSideRender }: RenderRequests): Components {
+  const { scope, transport, store, frames, clocks, causal, sideTabs, laneActions, find, skew, glossary } = services;
+  const { root } = scope;
   const heading = createHeading(store);
   const changes: ScenarioEditClient = {
     offers: createUnavailableCommands((run, event, node) => transport.request('cannot', { run, event, node })),
@@ -74,6 +71,7 @@ export function createComponents(
     lose: (run, event) => transport.send({ type: 'change', run, what: 'loseMessage', event }),
   };
   const pair = createStoryPair({
+    scope,
     store,
     transport,
     frames,
@@ -83,7 +81,7 @@ export function createComponents(
     createSequence: (side) => createSequence(side, transport, changes.offers, requestRender),
   });
   const mainDiagram = createDiagramSwitch(
-    { store, clocks, causal, find, skew, glossary, laneActions, changes, frames },
+    { scope, store, clocks, causal, find, skew, glossary, laneActions, changes, frames },
     requestRender,
   );
   const diagram: Diagram = { ...mainDiagram, zoom: (direction) => (pair.isShown ? pair : mainDiagram).zoom(direction) };
@@ -91,12 +89,12 @@ export function createComponents(
   const banners = createBanners(store, transport, causal);
   const side = createSideArea(services, requestSideRender);
   const stage = createStage({ store, transport, diagram, pair, find, causal, offers: changes.offers, requestRender });
-  const sizeButton = createSizeButton(transport);
+  const sizeButton = createSizeButton(scope, transport);
   const toolbar = createToolbar(services, [stage.tools, sizeButton.element]);
-  const findBar = createFindBar(store, find);
+  const findBar = createFindBar(scope, store, find);
   const changeLine = createChangeLine(store, transport, requestRender);
   const runs = createRuns(store, transport, requestRender);
-  const statusLine = createStatusLine(store, transport, requestRender);
+  const statusLine = createStatusLine(root, store, transport, requestRender);
   const titleRow = createTitleRow(store, heading.element, changeLine, statusLine.element);
   const filterLine = createFilterLine(store, find, findBar.open);
   stage.element.append(findBar.element, createToast(store));
@@ -130,7 +128,7 @@ export function createComponents(
     perspectiveClass,
     pairClass,
     heading,
-    createEnlargement(store, [titleRow.element, split.element]),
+    createEnlargement(scope, store, [titleRow.element, split.element]),
     stage,
     split,
     toolbar,

@@ -2,6 +2,7 @@
 import type { Run, Store } from '../store/store';
 import { supportsZoom } from '../ui/css-zoom';
 import type { Part } from '../ui/part';
+import type { ViewScope } from '../ui/view-scope';
 
 interface Size {
   readonly widthPx: number;
@@ -21,16 +22,17 @@ const BARS_PX = 190;
 /** Arrows across many lanes need higher rows to pass the marks between their ends. */
 const ROW_PX_PER_LANE = 6.5;
 
-export function createEnlargement(store: Store, elements: readonly HTMLElement[]): Part {
+export function createEnlargement({ root, signal }: ViewScope, store: Store, elements: readonly HTMLElement[]): Part {
   let measured: { readonly run: Run; readonly needed: Size; sequencePx?: number } | undefined;
   let appliedZoom = 1;
   // Reading the size of the window forces a layout, and `render` runs at every step.
   let available = windowSize();
-  addEventListener('resize', () => {
+  const onResize = (): void => {
     available = windowSize();
     render();
-  });
-  addEventListener('sequence-arranged', (event) => {
+  };
+  addEventListener('resize', onResize, { signal });
+  root.addEventListener('sequence-arranged', (event) => {
     if (neededSize() === undefined || measured === undefined || measured.run !== store.run) return;
     const { excessPx } = (event as CustomEvent<{ readonly excessPx: number }>).detail;
     // Only the first measurement counts, because the zoom changes the width, and so the next measurement.

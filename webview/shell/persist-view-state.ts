@@ -3,11 +3,12 @@
  * page sends while it unloads, so a delayed save can be lost.
  */
 import type { Store } from '../store/store';
+import type { ViewScope } from '../ui/view-scope';
 
 /** Minimum interval between two saves during scrolling, which changes the state in every frame. */
 const SCROLL_INTERVAL_MS = 150;
 
-export function persistViewState(store: Store, save: (view: Store['view']) => void): void {
+export function persistViewState({ signal }: ViewScope, store: Store, save: (view: Store['view']) => void): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let savedAt = -Infinity;
   let saved: Store['view'] | undefined;
@@ -24,5 +25,5 @@ export function persistViewState(store: Store, save: (view: Store['view']) => vo
   store.on('memory', () => {
     timer ??= setTimeout(flush, Math.max(0, savedAt + SCROLL_INTERVAL_MS - performance.now()));
   });
-  addEventListener('pagehide', flush);
+  addEventListener('pagehide', flush, { signal });
 }

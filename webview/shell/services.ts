@@ -31,8 +31,10 @@ import { stepPosition } from '../store/steps/step-position';
 import { setStepCounter } from '../ui/step-label';
 import { createPlayer } from './player';
 import type { Player } from './player';
+import type { ViewScope } from '../ui/view-scope';
 
 export interface Services {
+  readonly scope: ViewScope;
   readonly transport: Transport;
   readonly store: Store;
   readonly frames: FrameQueue;
@@ -50,7 +52,7 @@ export interface Services {
 }
 
 /** `previousView` is the serialized view state of the file's previous tab. */
-export function createServices(transport: Transport, previousView: string | undefined): Services {
+export function createServices(scope: ViewScope, transport: Transport, previousView: string | undefined): Services {
   const store = createStore({
     ...initialView(transport.getState(), previousView),
     fetchDetails: (run, from, to) => transport.request('details', { run, from, to }),
@@ -60,7 +62,7 @@ export function createServices(transport: Transport, previousView: string | unde
     fetchTracks: (run, from, to) => transport.request('tracks', { run, from, to }),
   });
   setStepCounter((event) => stepPosition(store, event).row);
-  const frames = createFrameQueue();
+  const frames = createFrameQueue((run) => requestAnimationFrame(() => scope.signal.aborted || run()));
   const player = createPlayer(store);
   const states = createStates(store, (run, step) => transport.request('stateAt', { run, step }));
   const clocks = createClocks(store, (run) => transport.request('clockChanges', { run }));
@@ -78,6 +80,7 @@ export function createServices(transport: Transport, previousView: string | unde
   const skew = createSkew(store, clocks);
   const glossary = createGlossary(transport);
   return {
+    scope,
     transport,
     store,
     frames,

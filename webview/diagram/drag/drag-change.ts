@@ -13,6 +13,7 @@ import type { DragViewport } from './drag-geometry';
 import { createDragOverlay, previewDrag } from './drag-preview';
 import type { DragState } from './drag-preview';
 import { pointIn } from '../../ui/css-zoom';
+import type { ViewScope } from '../../ui/view-scope';
 
 export interface DragTargets extends DragViewport {
   readonly store: Store;
@@ -35,7 +36,7 @@ interface ActiveDrag extends DragState {
   edit: Drag | undefined;
 }
 
-export function listenToDrags(view: HTMLElement, targets: DragTargets): DragController {
+export function listenToDrags(scope: ViewScope, view: HTMLElement, targets: DragTargets): DragController {
   const { store } = targets;
   const overlay = createDragOverlay(view);
   let armed = false;
@@ -47,7 +48,7 @@ export function listenToDrags(view: HTMLElement, targets: DragTargets): DragCont
   view.addEventListener('pointerup', onPointerUp);
   view.addEventListener('pointercancel', stop);
   view.addEventListener('click', onClick, { capture: true });
-  document.addEventListener('keydown', onKeyDown, { capture: true });
+  scope.onInput(document, 'keydown', onKeyDown, { capture: true });
   store.on('run', stop);
 
   return { arm };

@@ -19,6 +19,7 @@ import { mapRows } from './map-rows';
 import type { MapRows } from './map-rows';
 import { unresolvedViolations } from '../../store/run/unresolved-violations';
 import { pointIn } from '../../ui/css-zoom';
+import type { ViewScope } from '../../ui/view-scope';
 
 export interface Minimap {
   readonly element: HTMLElement;
@@ -72,7 +73,7 @@ const COLORS = ['lanes', 'notes', 'differences', 'hits', 'faults', 'violations',
 type Colors = { readonly [C in (typeof COLORS)[number]]: string };
 
 /** `scrollTo` receives the position on the time axis to centre in the viewport. */
-export function createMinimap(find: Find, scrollTo: (middle: number) => void): Minimap {
+export function createMinimap(scope: ViewScope, find: Find, scrollTo: (middle: number) => void): Minimap {
   const element = document.createElement('div');
   element.className = 'minimap';
   element.setAttribute('aria-hidden', 'true');
@@ -97,11 +98,13 @@ export function createMinimap(find: Find, scrollTo: (middle: number) => void): M
     diagramWidthPx = entry?.contentRect.width ?? 0;
     if (scene !== undefined) requestAnimationFrame(() => render(scene!));
   });
-  new MutationObserver(() => {
+  const themeObserver = new MutationObserver(() => {
     colors = undefined;
     cacheKey = drawnKey = '';
     if (scene !== undefined) render(scene);
-  }).observe(document.body, { attributes: true, attributeFilter: ['class'] });
+  });
+  themeObserver.observe(document.body, { attributes: true, attributeFilter: ['class'] });
+  scope.onEnd(() => themeObserver.disconnect());
   listen();
   return { element, render };
 

@@ -29,10 +29,12 @@ import { createOverlays } from './overlays';
 import { listenToTimelinePointer } from './pointer';
 import { createTimelineViewport } from './viewport';
 import type { TimelineLayout } from './viewport';
+import type { ViewScope } from '../../ui/view-scope';
 
 export type TimelineView = Pick<Diagram, 'element' | 'render' | 'zoom' | 'page' | 'onScreen'>;
 
 export interface TimelineViewOptions {
+  readonly scope: ViewScope;
   readonly store: Store;
   readonly find: Find;
   readonly laneActions: LaneActions;
@@ -51,7 +53,13 @@ const NAME_PAD_PX = 24;
 const HEAD_PAD_PX = 18;
 const MAX_NAME_CHARS = 300;
 
-export function createTimelineView({ store, find, laneActions, timeline: source }: TimelineViewOptions): TimelineView {
+export function createTimelineView({
+  scope,
+  store,
+  find,
+  laneActions,
+  timeline: source,
+}: TimelineViewOptions): TimelineView {
   const element = div('diagram rightward timeline');
   const view = createViewElement('Timeline of the spans');
   const [canvas, picture, footer] = [div('canvas'), div('picture'), div('timeline-footer')];
@@ -80,11 +88,12 @@ export function createTimelineView({ store, find, laneActions, timeline: source 
   /** The step and the selection that the viewport has followed. */
   let followed: { readonly step: number; readonly selection: SpanSelection | undefined } | undefined;
   store.on('run', () => (followed = undefined));
-  document.fonts.addEventListener('loadingdone', () => {
+  const onFontsLoaded = (): void => {
     font = '';
     frame = undefined;
     render();
-  });
+  };
+  document.fonts.addEventListener('loadingdone', onFontsLoaded, { signal: scope.signal });
   listenToTimelinePointer(view, {
     store,
     frame: () => frame,

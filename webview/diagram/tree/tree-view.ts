@@ -28,6 +28,7 @@ import type { TreeModel } from './tree-model';
 import { footerTemplate, gridTemplate, headTemplate, rowId, rowTemplate } from './tree-templates';
 import { createTreeTime } from './tree-time';
 import type { TreeTime } from './tree-time';
+import type { ViewScope } from '../../ui/view-scope';
 
 /** Rows that are drawn beyond each end of the window, because the browser scrolls before the next drawing. */
 const OVERSCAN_ROWS = 6;
@@ -35,7 +36,7 @@ const OVERSCAN_ROWS = 6;
 const CONTEXT_ROWS = 4;
 const ZOOM_FACTOR = 2;
 
-export function createTreeView(store: Store, find: Find): TimelineView {
+export function createTreeView(scope: ViewScope, store: Store, find: Find): TimelineView {
   const element = div('diagram span-tree');
   const [head, view, canvas, footer] = [div('tree-head'), div('view'), div('picture'), div('timeline-footer')];
   Object.assign(view, { tabIndex: 0, role: 'tree', ariaLabel: 'Spans' });
@@ -65,7 +66,7 @@ export function createTreeView(store: Store, find: Find): TimelineView {
   });
   view.addEventListener('keydown', onKeyDown);
   // A page opens with the focus on its body. Taking the focus earlier would take it from the Explorer too.
-  document.body.addEventListener('keydown', (event) => {
+  scope.onInput(document.body, 'keydown', (event) => {
     if (event.target === document.body && widthPx > 0) onKeyDown(event);
   });
   view.addEventListener('click', onClick);

@@ -24,6 +24,7 @@ import type { Transport } from '../../store/host/transport';
 import { createRuler } from '../../ui/text/measure';
 import { figureTemplate } from './figure-template';
 import { createSpreads } from './spreads';
+import type { ViewScope } from '../../ui/view-scope';
 
 export interface Figures {
   readonly element: HTMLElement;
@@ -61,6 +62,7 @@ const NO_LAYER: Layer = { begin() {}, path() {}, glyph() {}, text() {}, end() {}
  * frame, because a throttled change of the height would move the tabs while the reader is already stepping.
  */
 export function createFigures(
+  { signal }: ViewScope,
   store: Store,
   transport: Transport,
   requestRender: () => void,
@@ -82,7 +84,7 @@ export function createFigures(
   let measured: readonly unknown[] = [];
   let states: readonly FigureData[] = [];
   let [figurePx, heightPx] = [0, 0];
-  document.addEventListener('visibilitychange', requestRender);
+  document.addEventListener('visibilitychange', requestRender, { signal });
   store.on('motion', () => {
     if (drawn.length > 0) requestRender();
   });

@@ -14,6 +14,7 @@ import { icon } from '../../ui/icon';
 import type { Part } from '../../ui/part';
 import { shortcutKey } from '../../ui/keyboard/shortcut-key';
 import { focusDiagram } from '../../ui/keyboard/focus-diagram';
+import type { ViewScope } from '../../ui/view-scope';
 
 export interface FindBar extends Part {
   readonly element: HTMLElement;
@@ -22,7 +23,7 @@ export interface FindBar extends Part {
   go(direction: 1 | -1): void;
 }
 
-export function createFindBar(store: Store, find: Find): FindBar {
+export function createFindBar(scope: ViewScope, store: Store, find: Find): FindBar {
   const element = document.createElement('div');
   element.className = 'find-bar';
   element.setAttribute('role', 'search');
@@ -35,7 +36,7 @@ export function createFindBar(store: Store, find: Find): FindBar {
     event.preventDefault();
     close();
   });
-  document.addEventListener('keydown', (event) => {
+  scope.onInput(document, 'keydown', (event) => {
     if (
       shortcutKey(event) !== '/' ||
       event.ctrlKey ||

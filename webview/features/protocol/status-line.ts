@@ -17,7 +17,12 @@ export interface StatusLine extends Part {
   update(status: ProtocolStatus): void;
 }
 
-export function createStatusLine(store: Store, transport: Transport, onChange: () => void): StatusLine {
+export function createStatusLine(
+  root: HTMLElement,
+  store: Store,
+  transport: Transport,
+  onChange: () => void,
+): StatusLine {
   const element = document.createElement('section');
   element.className = 'protocol-status';
   element.setAttribute('aria-label', 'Status of the protocol');
@@ -48,8 +53,8 @@ export function createStatusLine(store: Store, transport: Transport, onChange: (
       setHidden(element, (blocked ?? error ?? verdict ?? puzzle) === undefined);
       holdHeight(puzzle === undefined && (verdict?.state === 'checking' || error?.phase === 'load'));
       // The layout stays while the user types code that does not load yet.
-      if (error?.phase !== 'load') document.body.classList.toggle('search-covers-run', status.coversRun === true);
-      document.body.classList.toggle('can-save-test', status.canSaveTest === true);
+      if (error?.phase !== 'load') root.classList.toggle('search-covers-run', status.coversRun === true);
+      root.classList.toggle('can-save-test', status.canSaveTest === true);
       const hadFocus = element.contains(document.activeElement);
       render(
         html`${statusTemplate(status, store.run !== undefined, scope, send)}${hintsTemplate(puzzle, send)}`,

@@ -35,8 +35,17 @@ export class RunsTable extends LitElement {
     this.state = undefined;
     this.hovered = -1;
     this.chosen = undefined;
-    this.#narrow.onchange = () => this.requestUpdate();
     this.addEventListener('click', () => (this.chosen = this.collapsed));
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#narrow.onchange = () => this.requestUpdate();
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#narrow.onchange = null;
   }
 
   /** A narrow editor and a scenario on a path need the space for the diagram. */

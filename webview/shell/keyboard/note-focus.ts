@@ -4,16 +4,21 @@
  */
 import type { Store } from '../../store/store';
 import type { Components } from '../components';
+import type { ViewScope } from '../../ui/view-scope';
 
 /** Returns a function that consumes a key, and returns true, while the form waits for the focus. */
-export function manageNoteFocus(store: Store, { side, renderMain }: Components): (key: string) => boolean {
+export function manageNoteFocus(
+  scope: ViewScope,
+  store: Store,
+  { side, renderMain }: Components,
+): (key: string) => boolean {
   let isWaiting = false;
-  document.addEventListener('focus-note', () => {
+  scope.onInput(document, 'focus-note', () => {
     isWaiting = true;
     // The microtask runs after the keys that were queued while the run loaded.
     queueMicrotask(focus);
   });
-  document.addEventListener('pointerdown', () => (isWaiting = false));
+  scope.onInput(document, 'pointerdown', () => (isWaiting = false));
 
   return (key) => {
     const { draft } = store.view;
@@ -24,10 +29,10 @@ export function manageNoteFocus(store: Store, { side, renderMain }: Components):
   };
 
   function focus(): void {
-    if (!isWaiting) return;
+    if (!isWaiting || scope.signal.aborted) return;
     renderMain();
     side.render();
-    const hasFocus = document.querySelector('fl-note-editor')?.focusText() === true;
+    const hasFocus = scope.root.querySelector('fl-note-editor')?.focusText() === true;
     isWaiting = !hasFocus && store.view.draft !== undefined;
     if (isWaiting) requestAnimationFrame(focus);
   }

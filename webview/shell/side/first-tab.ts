@@ -51,7 +51,7 @@ type Template = TemplateResult | typeof nothing;
 const CHECKED_LESSONS_LINK = { href: '../../docs/protocols.md#checked-on-real-systems', base: 'glossary' };
 
 export function createFirstTab(
-  { store, transport, glossary, sideTabs }: Services,
+  { scope, store, transport, glossary, sideTabs }: Services,
   panel: HTMLElement,
   onChange: () => void,
 ): FirstTab {
@@ -62,7 +62,7 @@ export function createFirstTab(
   let topKey = '';
   let quoted: QuotedPassages | undefined;
   let callout: { readonly note: PinnedNote | undefined; readonly picture: Element } | undefined;
-  document.addEventListener('note-drawn', (event) => {
+  scope.root.addEventListener('note-drawn', (event) => {
     const { detail, target } = event as CustomEvent<PanelEvents['note-drawn']>;
     callout = { note: detail.note, picture: target as Element };
     onChange();

@@ -68,14 +68,14 @@ const FOLD_SHARE = 0.68;
 
 /** `requestRender` requests a throttled call of `render`. */
 export function createSideArea(services: Services, requestRender: () => void): SideArea {
-  const { store, transport, frames, sideTabs, why } = services;
+  const { scope, store, transport, frames, sideTabs, why } = services;
   const element = document.createElement('aside');
   element.className = 'side';
   element.setAttribute('aria-label', 'Step and notes');
   const panels = Object.fromEntries(SIDE_TABS.map((tab) => [tab, createTabPanel(tab)])) as Record<SideTab, HTMLElement>;
   const visit = createFirstVisit(store, transport);
   const stepText = createStepText(store, why);
-  const figures = createFigures(store, transport, requestRender, () => frames.nextFrame(draw));
+  const figures = createFigures(scope, store, transport, requestRender, () => frames.nextFrame(draw));
   const editor = createNoteEditorController(store, transport, requestRender, sideTabs);
   const firstTab = createFirstTab(services, panels.chapter, requestRender);
   // Lit does not notice that another template has taken a node, so the figures are moved between these directly.
@@ -102,8 +102,8 @@ export function createSideArea(services: Services, requestRender: () => void): S
   followSpan(store, sideTabs);
   stayAtEnding(store);
   why.onChange(requestRender);
-  // The diagram's note badges emit this event too, so the listener is on the document.
-  document.addEventListener('show-note', showNote);
+  // The diagram's note badges emit this event too, so the listener is on the root.
+  scope.root.addEventListener('show-note', showNote);
   element.addEventListener('show-page', (event) => showPage((event as CustomEvent<{ see: string }>).detail.see));
 
   return {

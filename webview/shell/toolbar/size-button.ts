@@ -3,6 +3,7 @@ import { html, render } from 'lit';
 import type { EditorSize } from '../../../src/rpc/messages';
 import type { Transport } from '../../store/host/transport';
 import { icon } from '../../ui/icon';
+import type { ViewScope } from '../../ui/view-scope';
 
 export interface SizeButton {
   readonly element: HTMLElement;
@@ -25,13 +26,13 @@ const RESTORE = {
 /** A part of the workbench is larger than this. A smaller loss comes from breadcrumbs or a border. */
 const MIN_LOSS_PX = 60;
 
-export function createSizeButton(transport: Transport): SizeButton {
+export function createSizeButton({ signal }: ViewScope, transport: Transport): SizeButton {
   const element = Object.assign(document.createElement('button'), { className: 'tool size-button' });
   const narrow = matchMedia('(width < 800px)');
   const low = matchMedia('(height < 480px)');
   let isEnlarged = false;
   let reached: EditorSize | undefined;
-  window.addEventListener('resize', update);
+  window.addEventListener('resize', update, { signal });
   element.addEventListener('click', ({ detail: clickCount }) => {
     transport.send(offersRestore() ? { type: 'restoreLayout' } : { type: 'enlargeEditor', isLow: low.matches });
     // After a click with the pointer, Enter must be *Next* again.

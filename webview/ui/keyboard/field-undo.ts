@@ -1,6 +1,7 @@
 /** Undo and redo of text fields and what-ifs. VS Code would send the keys and the commands to the document of the custom editor instead. */
 import type { FieldCommand } from '../../../src/rpc/messages';
 import { shortcutKey } from './shortcut-key';
+import type { ViewScope } from '../view-scope';
 
 const INPUTS_WITHOUT_TEXT: readonly string[] = ['checkbox', 'radio', 'range', 'button', 'submit'];
 
@@ -18,7 +19,11 @@ export interface PageUndo {
 }
 
 /** `onNeeded` is told whether the page needs the commands `undo` and `redo`. */
-export function keepUndoInPage(history: UndoHistory, onNeeded: (isNeeded: boolean) => void): PageUndo {
+export function keepUndoInPage(
+  scope: ViewScope,
+  history: UndoHistory,
+  onNeeded: (isNeeded: boolean) => void,
+): PageUndo {
   /** The field that is being edited. It stays while the focus is outside the page, for example in the Edit menu. */
   let field: HTMLElement | undefined;
   let wasNeeded = false;
@@ -30,9 +35,9 @@ export function keepUndoInPage(history: UndoHistory, onNeeded: (isNeeded: boolea
     wasNeeded = isNeeded;
   };
   // The listener captures, because VS Code forwards the keys that bubble up to the window.
-  window.addEventListener('keydown', (event) => onKey(event, history), { capture: true });
+  scope.onInput(window, 'keydown', (event) => onKey(event, history), { capture: true });
   // `input` is needed because a change of the focus within one shadow root does not reach the window.
-  for (const type of ['focus', 'focusin', 'click', 'input']) window.addEventListener(type, update);
+  for (const type of ['focus', 'focusin', 'click', 'input']) scope.onInput(window, type, update);
   return {
     update,
     run(command) {
