@@ -408,6 +408,9 @@ export type StepCommand =
   | 'toggleSpacing'
   | 'showDiagram'
   | 'showSequence'
+  // These two select the diagram of a scenario that opens. A main panel stays in front of that diagram.
+  | 'keepDiagram'
+  | 'keepSequence'
   | 'showEvents'
   | 'toggleNotes'
   | 'showNotes'

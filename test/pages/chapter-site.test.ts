@@ -28,6 +28,7 @@ import { root } from '../bundled';
 import { sampleOf } from '../sampling';
 import { axeViolations } from './axe';
 import { goToFragment } from './fragment';
+import { switchView } from './view-switch';
 
 const DEVICES = {
   laptop: { viewport: { width: 1280, height: 720 } },
@@ -267,7 +268,7 @@ test('the step that mentions the other runs shows them, and the messages on requ
   expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toContain('In run (b), the shop crashes');
   const picture = (): Promise<string | null> => page.locator('.p-stage').textContent();
   expect(await picture()).toContain('The shop is down');
-  await page.getByRole('button', { name: 'Show the messages' }).click();
+  await switchView(page, 'Space-time');
   await expect.poll(picture).not.toContain('The shop is down');
   expect(await picture()).toContain('Charge');
 });

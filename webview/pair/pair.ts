@@ -11,7 +11,6 @@ import { WITHOUT_MERGED_TOOLS } from '../store/steps/paired-steps';
 import type { Store } from '../store/store';
 import { prefersStory } from '../store/visibility/story';
 import { icon } from '../ui/icon';
-import { pictureSwitch } from '../ui/picture-switch';
 import type { Part } from '../ui/part';
 import type { FittedStory } from '../diagram/viewport/story-fit';
 import { shareScrolling } from './shared-scroll';
@@ -25,6 +24,7 @@ export interface StoryPairView extends Part {
   readonly element: HTMLElement;
   /** True if the pair replaces the merged picture, also while its runs are loading. */
   readonly isShown: boolean;
+  readonly hasMainPanels: boolean;
   receive(side: SideIndex, message: HostMessage): void;
   /** Returns the pair's controls for the toolbar. */
   tools(): TemplateResult | typeof nothing;
@@ -65,6 +65,10 @@ export function createStoryPair(options: SideOptions & { readonly store: Store }
 
   return {
     element,
+    get hasMainPanels() {
+      const loaded = active();
+      return loaded !== undefined && hasMainPictures(loaded);
+    },
     get isShown() {
       return isShown();
     },
@@ -202,10 +206,6 @@ export function createStoryPair(options: SideOptions & { readonly store: Store }
     return hasMainPictures(loaded) && store.view.prefersMessages !== true;
   }
 
-  function toggleMessages(): void {
-    store.setView({ prefersMessages: store.view.prefersMessages !== true });
-  }
-
   function tools(): TemplateResult | typeof nothing {
     const loaded = active();
     if (loaded === undefined) return nothing;
@@ -219,7 +219,6 @@ export function createStoryPair(options: SideOptions & { readonly store: Store }
       toolButton('Next difference', 'arrow-down', () => store.move('nextDifference'), 'D'),
     ];
     return html`${remark === '' ? nothing : html`<span class="pair-remark">${remark}</span>`}${differences.length === 0 ? nothing : differenceButtons}
-      ${hasMainPictures(loaded) ? pictureSwitch(showsMainPictures(loaded), toggleMessages) : nothing}
       ${toolButton('Swap sides', 'arrow-swap', () => transport.send({ type: 'swapSides' }))}
       ${toolButton(`${sideOpen ? 'Hide' : 'Show'} the side area`, 'layout-sidebar-right', () => store.setView({ sideOpen: !sideOpen }))}`;
   }

@@ -9,7 +9,6 @@ import { sourceLineOf } from '../../src/player/html/source-line';
 import { addedSwitch } from './chapter/added-pages';
 import { announcementTemplate } from './side/announcement';
 import { LEGEND_TITLE, indexLink, legendTemplate, summaryTemplate } from './chapter/chapter-pages';
-import { pictureSwitch } from './stage/main-picture';
 import { editionLink } from './chapter/site-edition';
 import { notesLabel } from './slider-marks';
 import { outcomeTemplate } from './what-if/offers';
@@ -21,7 +20,7 @@ import { runSide, timelineSide } from './side/side';
 import { sentenceBar, stageElement, timelineStage } from './stage/stage';
 import { omissionsTemplate } from './side/step-text';
 import { SUMMARY_TITLE } from './chapter/summary';
-import { viewSwitch } from '../ui/view-switch';
+import { mainPanelState, viewSwitch } from '../ui/view-switch';
 
 /** The width of the panels in the units of the picture. A phone pans across them. */
 const OVERVIEW_PX = 780;
@@ -115,7 +114,10 @@ function headerTemplate(player: Player, progress: PlayerProgress, page: Page): T
 
 function switches(player: Player): TemplateResult | typeof nothing {
   if (player.open === undefined) return nothing;
-  return html`${pictureSwitch(player)}${viewSwitch(player.view, (view) => player.showView(view))}`;
+  const panel = mainPanelState(player.hasMainPicture, player.showsMainPicture);
+  return viewSwitch(player.view, panel, (position) =>
+    position === 'panel' ? player.showPanel() : player.showView(position),
+  );
 }
 
 function bodyTemplate(player: Player, page: Page): TemplateResult {

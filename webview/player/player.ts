@@ -399,8 +399,8 @@ export class Player {
     this.#onChange();
   }
 
-  toggleMessages(): void {
-    this.#prefersMessages = !this.#prefersMessages;
+  showPanel(): void {
+    this.#prefersMessages = false;
     this.#onChange();
   }
 

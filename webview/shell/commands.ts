@@ -25,6 +25,10 @@ export function runCommand(
       return store.setView({ tab: 'diagram' });
     case 'showSequence':
       return showMessages(store, 'sequence');
+    case 'keepDiagram':
+      return store.setView({ tab: 'diagram', prefersMessages: false });
+    case 'keepSequence':
+      return store.setView({ tab: 'sequence', prefersMessages: false });
     case 'showEvents':
       return store.setView({ tab: 'events' });
     case 'toggleNotes':

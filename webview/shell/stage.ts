@@ -87,7 +87,7 @@ export function createStage({
       const isRemoved = store.run?.info.comparison?.stories !== undefined && !element.contains(document.activeElement);
       if (hadFocus && (isRemoved || isReplaced || store.view.tab !== renderedTab)) focusDiagram();
       renderedTab = store.view.tab;
-      render(html`${pictureTools()}${viewChoice(store)}`, tools);
+      render(html`${pictureTools()}${viewChoice(store, pair.isShown ? pair.hasMainPanels : panels.hasMain)}`, tools);
       element.classList.toggle('shows-figure', shown && panels.showsFigure);
       panels.reveal();
       if (shown && !wasConnected) diagram.render();
@@ -100,10 +100,8 @@ export function createStage({
   }
 
   function pictureTools(): TemplateResult | typeof nothing {
-    const tab = shownTab();
-    const hasPanels = tab === 'diagram' || (tab === 'sequence' && store.run?.panels?.isMain === true);
-    if (pair.isShown || !hasPanels) return pair.tools();
-    return html`${tab === 'diagram' ? timelineTools(store, diagram.zoom) : nothing}${panels.toggle()}`;
+    if (pair.isShown || shownTab() !== 'diagram') return pair.tools();
+    return html`${timelineTools(store, diagram.zoom)}${panels.toggle()}`;
   }
 
   /** Whether the user has asked for something that a main picture cannot show. */

@@ -1,25 +1,52 @@
-/** The switch *Space-time | Sequence* of the editor and the player. Their style sheets choose one of its two forms. */
+/** The switch *Panel | Space-time | Sequence* of the editor and the player. A style sheet chooses one of its two forms. */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
-import { DIAGRAM_VIEWS, VIEW_LABELS, diagramName, otherView } from '../../src/base/diagram-view';
+import { DIAGRAM_VIEWS, VIEW_LABELS, diagramName } from '../../src/base/diagram-view';
 import type { DiagramView } from '../../src/base/diagram-view';
 
 /** Two opposite arrows between two lanes. */
 const ICON_PATH = 'M1.5 1v14M14.5 1v14M1.5 4.5h12m-3-2 3 2-3 2M14.5 11.5h-12m3-2-3 2 3 2';
 
-/** `current` is undefined if neither diagram is shown. */
-export function viewSwitch(current: DiagramView | undefined, select: (view: DiagramView) => void): TemplateResult {
-  const onClick = (view: DiagramView) => (click: MouseEvent) => {
+type SwitchPosition = DiagramView | 'panel';
+
+/** The state of a run's main panel. */
+type MainPanel = 'none' | 'shown' | 'hidden';
+
+const LABELS: Readonly<Record<SwitchPosition, string>> = { ...VIEW_LABELS, panel: 'Panel' };
+
+/** `view` is undefined if another view replaces the picture. */
+export function viewSwitch(
+  view: DiagramView | undefined,
+  panel: MainPanel,
+  select: (position: SwitchPosition) => void,
+): TemplateResult {
+  const positions: readonly SwitchPosition[] = panel === 'none' ? DIAGRAM_VIEWS : ['panel', ...DIAGRAM_VIEWS];
+  const current = view !== undefined && panel === 'shown' ? 'panel' : view;
+  const onClick = (position: SwitchPosition) => (click: MouseEvent) => {
     // A clicked button loses the focus, so that Enter and Space continue to step.
     if (click.detail > 0) (click.currentTarget as HTMLElement).blur();
-    select(view);
+    select(position);
   };
-  const segment = (view: DiagramView): TemplateResult =>
-    html`<button class="view-segment" aria-pressed=${String(view === current)} title="${diagramName(view)} (I)"
-      @click=${onClick(view)}>${VIEW_LABELS[view]}</button>`;
-  const next = otherView(current ?? 'sequence');
-  const action = `Show the ${diagramName(next).toLowerCase()}`;
-  return html`<div class="view-switch" role="group" aria-label="Kind of picture">${DIAGRAM_VIEWS.map(segment)}<button
-    class="view-toggle" aria-label=${action} title="${action} (I)" @click=${onClick(next)}><svg viewBox="0 0 16 16"
-    aria-hidden="true"><path d=${ICON_PATH}/></svg><span>${VIEW_LABELS[next]}</span></button></div>`;
+  const segment = (position: SwitchPosition): TemplateResult =>
+    html`<button class="view-segment" aria-pressed=${String(position === current)} title="${nameOf(position)}${keyOf(position)}"
+      @click=${onClick(position)}>${LABELS[position]}</button>`;
+  const next = positions[(positions.indexOf(current ?? 'sequence') + 1) % positions.length]!;
+  const action = `Show the ${nameOf(next).toLowerCase()}`;
+  return html`<div class="view-switch" role="group" aria-label="Kind of picture">${positions.map(segment)}<button
+    class="view-toggle" aria-label=${action} title="${action}${keyOf(next)}" @click=${onClick(next)}><svg viewBox="0 0 16 16"
+    aria-hidden="true"><path d=${ICON_PATH}/></svg><span>${LABELS[next]}</span></button></div>`;
+}
+
+export function mainPanelState(hasPanel: boolean, isShown: boolean): MainPanel {
+  if (!hasPanel) return 'none';
+  return isShown ? 'shown' : 'hidden';
+}
+
+function nameOf(position: SwitchPosition): string {
+  return position === 'panel' ? LABELS.panel : diagramName(position);
+}
+
+/** The key switches only between the two diagrams. */
+function keyOf(position: SwitchPosition): string {
+  return position === 'panel' ? '' : ' (I)';
 }

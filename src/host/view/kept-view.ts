@@ -12,6 +12,6 @@ export function keepViewFor(uri: Uri, { isSequence = false }: View, views: Itera
 /** Call after a page has got the settings, whose default view this overrides. */
 export function applyKeptView(view: View): void {
   if (kept?.uri !== view.uri.toString()) return;
-  view.send({ type: 'command', command: kept.isSequence ? 'showSequence' : 'showDiagram' });
+  view.send({ type: 'command', command: kept.isSequence ? 'keepSequence' : 'keepDiagram' });
   kept = undefined;
 }

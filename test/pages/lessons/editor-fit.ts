@@ -6,6 +6,7 @@ import { bundledFiles, bundledGallery, idOf } from '../../bundled';
 import { expectGoldenList, listedIds } from '../../golden/golden-list';
 import type { View } from '../harness';
 import { CRASHES } from '../panels/samples';
+import { switchView } from '../view-switch';
 
 /** The editor in a window of 1280 × 720 with the side bar open. test/diagram/fit.test.ts covers a wider font. */
 export const LAPTOP = { width: 924, height: 595 };
@@ -57,7 +58,7 @@ export async function measureEnding(view: View): Promise<Fit[]> {
   await view.page.locator('.sentence-bar').waitFor();
   const ending = await measure(view);
   if (!(await view.page.locator('.panels.main').isVisible())) return [ending];
-  await view.page.getByRole('button', { name: 'Show the messages' }).click();
+  await switchView(view.page, 'Space-time');
   return [ending, await measure(view)];
 }
 

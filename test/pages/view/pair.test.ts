@@ -13,6 +13,7 @@ import { sampleOf } from '../../sampling';
 import { showBundled, showOnlySide, showPair } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
+import { switchView } from '../view-switch';
 
 /** The editor in a window of 1280 × 720 with the side bar open. */
 const LAPTOP = { width: 924, height: 595 };
@@ -139,7 +140,7 @@ test('two scenarios with a main picture show their finished figures, and their m
   expect(await texts('.story-pair .future, .story-pair .view:visible, .pair-remark')).toEqual([]);
   await view.screenshot('pair-figures');
   expect(await view.axe()).toEqual([]);
-  await view.page.getByRole('button', { name: 'Show the messages' }).click();
+  await switchView(view.page, 'Space-time');
   await expect.poll(moved).toEqual([]);
   expect(await texts('.story-pair .view:visible')).toHaveLength(2);
   expect(await view.errors()).toEqual([]);
@@ -294,8 +295,7 @@ test.each([
 
 async function showMessages(shown: View): Promise<void> {
   await shown.nextFrames();
-  const button = shown.page.getByRole('button', { name: 'Show the messages' });
-  if (await button.isVisible()) await button.click();
+  if ((await shown.page.locator('.panels.main:visible').count()) > 0) await switchView(shown.page, 'Space-time');
 }
 
 /** Measures each diagram of a page, once it is at rest. */

@@ -13,6 +13,7 @@ import { hostedRun, showBundled } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
 import { readSequence, sequenceSettled } from '../sequence-reader';
+import { switchView } from '../view-switch';
 
 const SHORT = ['last-write-loses', 'quorum-majority', 'split-brain', 'isolation-write-skew'];
 const OTHERS = [...LESSONS.keys()].filter((id) => lessonTextOf(id) !== undefined && !SHORT.includes(id));
@@ -158,11 +159,11 @@ test('a lesson keeps its main panel, and shows its messages as a sequence diagra
   const areVisible = (): Promise<boolean[]> =>
     Promise.all(['.panels.main', 'fl-sequence-view'].map((each) => view.page.locator(each).isVisible()));
   expect(await areVisible()).toEqual([false, true]);
-  await view.page.getByRole('button', { name: 'Show the panel' }).click();
+  await switchView(view.page, 'Panel');
   await expect.poll(areVisible).toEqual([true, false]);
   await view.command('showSequence');
   await expect.poll(areVisible).toEqual([false, true]);
-  await view.page.getByRole('button', { name: 'Show the panel' }).click();
+  await switchView(view.page, 'Panel');
   await view.page.locator('.panels.main').press('i');
   await expect.poll(areVisible).toEqual([false, false]);
   expect(await view.page.locator('.diagram .view').isVisible()).toBe(true);

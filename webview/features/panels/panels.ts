@@ -17,7 +17,6 @@ import { currentHighlight, currentStop } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { icon } from '../../ui/icon';
 import { createRuler } from '../../ui/text/measure';
-import { pictureSwitch } from '../../ui/picture-switch';
 import { createSvgCanvas } from '../figures/svg-canvas';
 
 export interface Panels {
@@ -28,6 +27,8 @@ export interface Panels {
   reveal(): void;
   /** True while a main picture replaces the diagram. */
   readonly showsMain: boolean;
+  /** True if the view switch can select a main picture. */
+  readonly hasMain: boolean;
   /** True while the panels show the figure, which the side area then omits. */
   readonly showsFigure: boolean;
 }
@@ -82,9 +83,8 @@ export function createPanels(
   return {
     toggle() {
       const run = shownRun();
-      if (run === undefined) return nothing;
+      if (run === undefined || isMain(run)) return nothing;
       const isOpen = isOpenFor(run);
-      if (isMain(run)) return pictureSwitch(isOpen, () => store.setView({ prefersMessages: isOpen }));
       const toggle = (): void => {
         chosen = !isOpen;
         requestRender();
@@ -120,6 +120,10 @@ export function createPanels(
       const now = nowOf(run);
       const edge = isFirstStep(store) ? 0 : layout.heightPx;
       stage.querySelector('.panels')?.scrollTo({ top: (now ? latestPanel(layout, now).y : edge) * layout.scale });
+    },
+    get hasMain() {
+      const run = shownRun();
+      return run !== undefined && isMain(run);
     },
     get showsMain() {
       const run = shownRun();

@@ -1,6 +1,5 @@
-/** The main picture of a scenario, which replaces its diagram, and the button that switches between the two. */
-import { html, nothing, render } from 'lit';
-import type { TemplateResult } from 'lit';
+/** The main picture of a scenario, which replaces its diagram. */
+import { html, render } from 'lit';
 import { unsafeSVG } from 'lit/directives/unsafe-svg.js';
 import type { Pair } from '../../../src/base/pair';
 import { letterOf } from '../../../src/diagram/panels/panel';
@@ -25,17 +24,6 @@ const SENTENCE_PX = 40;
 const MIN_SCALE = 1;
 
 const layouts = new WeakMap<Run, { readonly screen: Screen; readonly layout: ScaledPanels }>();
-
-/** The button loses the focus after a click, so that Space continues to step. */
-export function pictureSwitch(player: Player): TemplateResult | typeof nothing {
-  if (!player.hasMainPicture) return nothing;
-  const name = player.showsMainPicture ? 'Messages' : 'Panel';
-  const toggle = (click: MouseEvent): void => {
-    if (click.detail > 0) (click.currentTarget as HTMLElement).blur();
-    player.toggleMessages();
-  };
-  return html`<button class="p-picture-switch" aria-label="Show the ${name.toLowerCase()}" @click=${toggle}>${name}</button>`;
-}
 
 export function drawMainPicture(stage: HTMLElement, player: Player, open: OpenRun): void {
   const layout = layoutOf(stage, player.screen, open);

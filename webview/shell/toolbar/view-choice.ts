@@ -9,7 +9,7 @@ import { WITHOUT_MERGED_TOOLS } from '../../store/steps/paired-steps';
 import { icon } from '../../ui/icon';
 import { closeMenu, menuItem, moveInMenu, placeMenu } from './menu-item';
 import { emit } from '../../ui/emit';
-import { viewSwitch } from '../../ui/view-switch';
+import { mainPanelState, viewSwitch } from '../../ui/view-switch';
 
 const MENU_ID = 'view-choice';
 
@@ -24,7 +24,7 @@ interface ViewOption {
 const TREE: ViewOption = { name: 'Tree', tab: 'diagram', title: 'The spans, each below its caller' };
 const SEQUENCE: ViewOption = { name: 'Sequence diagram', tab: 'sequence' };
 
-export function viewChoice(store: Store): TemplateResult {
+export function viewChoice(store: Store, hasMainPanel: boolean): TemplateResult {
   const options = optionsOf(store);
   const isTree = store.view.tab === 'diagram' && showsTree(store);
   const hasSwitch = offersSwitch(store);
@@ -53,7 +53,7 @@ export function viewChoice(store: Store): TemplateResult {
   const label = hasSwitch
     ? html`<span>View${current === options[0] ? nothing : html`<span class="view-name">: ${current.name}</span>`}</span>`
     : html`<span class="quiet">View:</span> ${current.name}`;
-  return html`${hasSwitch ? diagramSwitch(store) : nothing}<button class="view-choice" popovertarget=${MENU_ID}
+  return html`${hasSwitch ? diagramSwitch(store, hasMainPanel) : nothing}<button class="view-choice" popovertarget=${MENU_ID}
       aria-label="View: ${current.name}">${label}${icon('chevron-down')}</button>
     <div id=${MENU_ID} class="menu" popover role="group" aria-label="Views" @beforetoggle=${placeMenu} @keydown=${moveInMenu}>
       <section>${options.map(item)}</section>
@@ -65,9 +65,13 @@ function offersSwitch(store: Store): boolean {
   return store.run?.info.hasSpans !== true && !allowsTimeline(store);
 }
 
-function diagramSwitch(store: Store): TemplateResult {
+function diagramSwitch(store: Store, hasMainPanel: boolean): TemplateResult {
   const views = { diagram: 'space-time', sequence: 'sequence', events: undefined } as const;
-  return viewSwitch(views[store.view.tab], (view) => showMessages(store, view === 'sequence' ? view : 'diagram'));
+  const { prefersMessages, tab } = store.view;
+  return viewSwitch(views[tab], mainPanelState(hasMainPanel, prefersMessages !== true), (position) => {
+    if (position === 'panel') store.setView({ tab: tab === 'events' ? 'diagram' : tab, prefersMessages: false });
+    else showMessages(store, position === 'sequence' ? position : 'diagram');
+  });
 }
 
 /** Mermaid already draws an author's diagram. */

@@ -1,0 +1,62 @@
+// @module-tag slow
+/** A lesson opens on its main panel, whichever diagram the previous lesson had. The editor has the real host. */
+import type { Page } from 'playwright-core';
+import { expect, onTestFinished, test } from 'vitest';
+import type { StepCommand } from '../../src/rpc/messages';
+import { sharedBrowser } from '../browser';
+import { lessonWindow } from '../host/lesson-window';
+import { connectView } from './connected-view';
+import { LAPTOP } from './lessons/editor-fit';
+import { exportedPlayer } from './lessons/exported';
+import { openSite } from './site';
+import { switchView } from './view-switch';
+
+const player = exportedPlayer('cannot-tell-apart');
+
+test('Next lesson opens on the main panel after a sequence diagram', async () => {
+  const { window, page: fakePage } = await lessonWindow('reply-lost-with-key');
+  const [site, first, second] = [await openSite(), await newPage(), await newPage()];
+  const inHost = await connectView(first, site, window);
+  await switchView(first, 'Sequence');
+  await first.locator('.seq-head').first().waitFor();
+  await first.keyboard.press('End');
+  const previous = fakePage();
+  await first
+    .getByRole('button', { name: /^Next lesson/ })
+    .first()
+    .click();
+  await expect.poll(() => inHost(() => {}).then(() => fakePage() === previous)).toBe(false);
+
+  // The new tab has received its commands before a browser page could be connected to it.
+  const commands = fakePage().commands.filter((command) => command !== 'predict');
+  await connectView(second, site, window);
+  for (const command of commands) fakePage().receive({ type: 'command', command: command as StepCommand });
+  await second.waitForFunction(() => String(sessionStorage['state']).includes('"tab":"sequence"'));
+  await expectThreePositions(second, '.panels.main');
+});
+
+test('the switch of the player has the panel as a position', async () => {
+  await expectThreePositions(await player.open('cannot-tell-apart'), '.p-main');
+});
+
+async function newPage(): Promise<Page> {
+  const page = await (await sharedBrowser()).newPage({ viewport: LAPTOP, reducedMotion: 'reduce' });
+  onTestFinished(() => page.close());
+  return page;
+}
+
+async function expectThreePositions(page: Page, panel: string): Promise<void> {
+  const state = async (): Promise<unknown[]> => [
+    await page.locator(panel).isVisible(),
+    await page.locator('.seq-head').first().isVisible(),
+    ...(await page.locator('.view-segment[aria-pressed=true]').allTextContents()),
+  ];
+  await expect.poll(state).toEqual([true, false, 'Panel']);
+  for (const width of [1000, 500]) {
+    await page.setViewportSize({ width, height: 700 });
+    for (const label of ['Sequence', 'Space-time', 'Panel'] as const) {
+      await switchView(page, label);
+      await expect.poll(state).toEqual([label === 'Panel', label === 'Sequence', label]);
+    }
+  }
+}
