@@ -40,7 +40,9 @@ export async function keyOf(uri: Uri): Promise<string> {
 /** `storedNotes` are used, because the editor may show a note from its copy in an ignored file. */
 export async function publishedReaderNotes(publication: Publication, runs: readonly Uri[]): Promise<ReaderNote[]> {
   const files = await notesFilesOfAll(runs);
-  return publication.notesIn(files.map(({ address, storedNotes, guess }) => ({ address, notes: storedNotes, guess })));
+  return publication.notesIn(
+    files.map(({ address, storedNotes, guess, source }) => ({ address, notes: storedNotes, guess, source })),
+  );
 }
 
 /** Resolves to the notes of a run's own file, and those of its published notes files. */

@@ -5,6 +5,7 @@
 import type { Edition } from '../../base/edition';
 import type { Inline } from '../../rpc/messages';
 import { inlineText } from '../markdown/inline';
+import { withoutObsidianComments } from '../markdown/obsidian-comments';
 import { titlesInPath } from './chapter-titles';
 import { figuresOf } from './figures';
 import type { Figure } from './figures';
@@ -78,7 +79,7 @@ const MIN_SENTENCE_WORDS = 5;
 
 export function studyBlocks(markdown: string, path: string, readerEdition?: Edition): StudyBlocks {
   const body = withBlankFrontMatter(markdown.replace(/\r\n?/g, '\n')).replace(/^\uFEFF/, '');
-  const { lines, tokens, inlineOf, footnotesOf } = shownLines(body);
+  const { lines, tokens, inlineOf, footnotesOf } = shownLines(withoutObsidianComments(body).text);
   const outline = studyOutline(outlineSource(lines), path, readerEdition, markdown);
   const outlined = lines.filter(({ line }) => (outline.depths[line] ?? 0) > 0);
   const opening = outlined[0] && outline.lineAt(outlined[0].line);

@@ -11,12 +11,15 @@ export function isRunLink(path: string, fragment: string): boolean {
 }
 
 /** Splits a link to a run into its path and fragment. Returns undefined for any other link. */
-export function runLinkOf(href: string): { readonly path: string; readonly fragment: string } | undefined {
+export function runLinkOf(
+  href: string,
+  isRun = isRunLink,
+): { readonly path: string; readonly fragment: string } | undefined {
   const hash = href.indexOf('#');
   const encodedPath = hash < 0 ? href : href.slice(0, hash);
   const path = tryDecode(encodedPath);
   const fragment = hash < 0 ? '' : href.slice(hash + 1);
-  if (path === undefined || href.length > MAX_LINK_CHARS || !isRunLink(path, fragment) || /[?\u0000-\u001f]/.test(path))
+  if (path === undefined || href.length > MAX_LINK_CHARS || !isRun(path, fragment) || /[?\u0000-\u001f]/.test(path))
     return undefined;
   // Reject absolute URIs other than `faultline:`. A single letter before the colon is a Windows drive.
   if (/^[a-z][a-z\d+.-]+:/i.test(path) && !path.startsWith('faultline:/')) return undefined;

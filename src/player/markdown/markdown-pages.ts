@@ -5,7 +5,6 @@ import { slugOf } from '../../notes/markdown/anchors';
 import { hrefsOf } from '../../notes/markdown/links';
 import { parseBlock, resolveBlockRange } from '../../notes/user/block';
 import { pinNotes } from '../../notes/user/pins';
-import { runLinkOf } from '../../notes/user/run-link';
 import type { Block } from '../../rpc/messages';
 import { openDraft } from '../../scenario/edit/draft';
 import { bundledFallbackOf } from '../../scenario/parse/base-path';
@@ -26,6 +25,7 @@ import type { Environment, LoadedRun } from '../environment';
 import { paragraphHtml } from '../html/html';
 import { readDiagram, sourceNoticesOf } from './diagram-block';
 import type { DiagramBlock } from './diagram-block';
+import { embeddedLinkOf, plainRecordingLinkOf } from './embedded-link';
 import type { Leaf } from './leaves';
 import { readMarkdown } from './markdown-source';
 import type { MarkdownSource } from './markdown-source';
@@ -45,6 +45,7 @@ import { parseDiagramView } from '../../base/diagram-view';
 
 const NO_STEP = 'The prediction is not asked, because its event is outside the diagram.';
 const LINK_ADVICE = 'To show its diagram, put the link in its own paragraph.';
+const RECORDING_ADVICE = 'To include the recording, add #step=1 to the link, and put it in its own paragraph.';
 
 interface Document extends Pick<MarkdownSource, 'linesOf'> {
   readonly list: PageList;
@@ -115,10 +116,13 @@ function recordTextLinks(document: Document, leaves: readonly Leaf[], sections: 
   // A malformed prediction has its own warning, and must keep its link.
   const malformed = new Set<Block>(questionProblems(leaves).map(({ block }) => block));
   for (const { block } of leaves.filter((leaf) => !malformed.has(leaf.block))) {
-    for (const { path } of hrefsOf([block]).flatMap((href) => runLinkOf(href) ?? [])) {
-      if (handled.has(path)) continue;
+    for (const href of hrefsOf([block])) {
+      const recording = plainRecordingLinkOf(href);
+      const path = (recording ?? embeddedLinkOf(href))?.path;
+      if (path === undefined || handled.has(path)) continue;
+      const advice = recording === undefined ? LINK_ADVICE : RECORDING_ADVICE;
       handled.add(path);
-      const warning = `${locationOf(document, block)}: The link to ${path} becomes plain text. ${LINK_ADVICE}`;
+      const warning = `${locationOf(document, block)}: The link to ${path} becomes plain text. ${advice}`;
       try {
         list.textLinks.push({ address: list.environment.linked(path, file), warning });
       } catch (error) {

@@ -3,6 +3,7 @@ import { grouped } from '../../base/wording/count';
 import { damageNotice, repairText } from '../../notes/encoding/repair';
 import { containsLine, notesChapters, partsOfChapter } from '../../notes/matching/notes-chapters';
 import { withBlankFrontMatter } from '../../notes/matching/study-blocks';
+import { omittedCommentWarnings, withoutObsidianComments } from '../../notes/markdown/obsidian-comments';
 import { MAX_PAGE_CHARS, readDocument } from '../../notes/markdown/pages';
 import type { LineRange } from '../../notes/markdown/pages';
 import type { Block } from '../../rpc/messages';
@@ -15,6 +16,7 @@ import type { Section } from './outline';
 import { loadPictures } from './pictures';
 
 export interface MarkdownSource extends Awaited<ReturnType<typeof loadPictures>> {
+  /** The text without Obsidian comments. */
   readonly markdown: string;
   readonly leaves: readonly Leaf[];
   readonly sections: readonly Section[];
@@ -26,10 +28,11 @@ export interface MarkdownSource extends Awaited<ReturnType<typeof loadPictures>>
 
 /** Rejects with a `PageError` if the file cannot be read, is too long, or lacks the selected chapter. */
 export async function readMarkdown(environment: Environment, file: string, chapter?: number): Promise<MarkdownSource> {
-  const { text: markdown, codePage } = repairText(await environment.readText(file));
-  if (markdown.length > MAX_PAGE_CHARS)
-    throw new PageError(`the file has ${grouped(markdown.length)} characters; the limit is ${grouped(MAX_PAGE_CHARS)}`);
-  const body = withBlankFrontMatter(markdown).replace(/^\uFEFF/, '');
+  const { text: written, codePage } = repairText(await environment.readText(file));
+  if (written.length > MAX_PAGE_CHARS)
+    throw new PageError(`the file has ${grouped(written.length)} characters; the limit is ${grouped(MAX_PAGE_CHARS)}`);
+  const { text: markdown, commentLines } = withoutObsidianComments(written, bodyOf(written));
+  const body = bodyOf(markdown);
   const lines = new Map<Block | string, LineRange>();
   // The outline copies some headings, so they are identified by their anchors.
   const keyOf = (block: Block | string): Block | string =>
@@ -42,7 +45,10 @@ export async function readMarkdown(environment: Environment, file: string, chapt
   const leaves = includedLeaves(leavesOf(blocks), { linesOf, includesLine });
   const loaded = await loadPictures(environment, file, leaves);
   const sections = outlineOf(leaves, loaded.pictures);
-  const problems = [...loaded.problems];
+  const problems = [
+    ...loaded.problems,
+    ...omittedCommentWarnings(environment.nameOf(file), commentLines.filter(includesLine)),
+  ];
   const encodingWarning = environment.encodingWarningOf?.(file);
   if (encodingWarning !== undefined) problems.push(encodingWarning);
   if (codePage !== undefined) {
@@ -50,6 +56,10 @@ export async function readMarkdown(environment: Environment, file: string, chapt
     else environment.onDamage(file, codePage);
   }
   return { ...loaded, problems, markdown, leaves, sections, linesOf, includesLine };
+}
+
+function bodyOf(markdown: string): string {
+  return withBlankFrontMatter(markdown).replace(/^\uFEFF/, '');
 }
 
 function chapterFilter(markdown: string, chapter: number): MarkdownSource['includesLine'] {

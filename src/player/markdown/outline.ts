@@ -1,10 +1,10 @@
 /** Splits a Markdown document into sections, and finds its runs and predictions at any depth. */
 import { inlineText, isSpace } from '../../notes/markdown/inline';
 import { BLOCK_LANGUAGE } from '../../notes/user/block';
-import { runLinkOf } from '../../notes/user/run-link';
 import type { Block, Inline } from '../../rpc/messages';
 import { sequenceDiagramOf } from './diagram-block';
 import type { DiagramBlock } from './diagram-block';
+import { embeddedLinkOf } from './embedded-link';
 import { leavesOf, partsOf } from './leaves';
 import type { Container, Leaf } from './leaves';
 import type { Pictures } from './pictures';
@@ -97,7 +97,7 @@ function runOf(block: Block): RunReference | undefined {
   if (block.kind === 'code' && block.language === BLOCK_LANGUAGE) return { kind: 'block', text: block.text };
   if (block.kind === 'code') return sequenceDiagramOf(block);
   const only = onlyPartOf(block);
-  const link = only?.kind === 'link' ? runLinkOf(only.href) : undefined;
+  const link = only?.kind === 'link' ? embeddedLinkOf(only.href) : undefined;
   return link && { kind: 'link', ...link };
 }
 

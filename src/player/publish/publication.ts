@@ -5,6 +5,8 @@ import type { ReaderNote } from '../../notes/user/notes-file';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
 import { folderOf } from '../../notes/user/run-name';
 import type { PinnedNote } from '../../rpc/messages';
+import { omittedCommentWarnings, withoutObsidianComments } from '../../notes/markdown/obsidian-comments';
+import { lineStarts, positionAt } from '../../scenario/parse/lines';
 import { omission } from '../workspace/deck-files';
 import type { PublishHost } from './ignore-rules';
 import { IGNORED, createPublishRule } from './publish-rule';
@@ -16,6 +18,8 @@ interface NotesFile {
   readonly address: string;
   readonly notes: readonly ReaderNote[];
   readonly guess?: string | undefined;
+  /** The text of the file, for the line numbers of warnings. */
+  readonly source?: string | undefined;
 }
 
 /** Addresses are those of notes-search.ts. */
@@ -51,6 +55,7 @@ export async function createPublication(host: PublishHost, selection: Selection)
   const filesByFolder: Groups = new Map();
   const filesByAuthor: Groups = new Map();
   const disclosures = new Set<string>();
+  const omittedComments = new Set<string>();
   const guesses = new Set<string>();
   const trackedMatches = new Set<string>();
   let workspaceRule: Promise<PublishRule> | undefined;
@@ -93,7 +98,7 @@ export async function createPublication(host: PublishHost, selection: Selection)
         for (const { author } of notes) include(address, [author || 'an unnamed reader']);
       for (const { address, notes, guess } of shown)
         if (guess !== undefined && notes.length > 0) recordGuess(address, guess);
-      return (await Promise.all(shown.map(markedNotesOf))).flat();
+      return (await Promise.all(shown.map(withoutComments).map(markedNotesOf))).flat();
     },
     contents() {
       if (filesByFolder.size === 0) return [];
@@ -111,10 +116,23 @@ export async function createPublication(host: PublishHost, selection: Selection)
     warnings: () => [
       ...rule.unchecked,
       ...disclosures,
+      ...omittedComments,
       ...[...trackedMatches].sort().map(trackedWarning),
       ...sorted(omittedByReason).flatMap(([reason, paths]) => omission(reason, paths)),
     ],
   };
+
+  function withoutComments(file: NotesFile): NotesFile {
+    const notes = file.notes.map((note) => {
+      const { text, commentLines } = withoutObsidianComments(note.text);
+      if (commentLines.length === 0) return note;
+      const firstLine = positionAt(lineStarts(file.source ?? ''), note.bodySpan.start).line - 1;
+      const lines = commentLines.map((line) => firstLine + line);
+      for (const warning of omittedCommentWarnings(displayed(file.address), lines)) omittedComments.add(warning);
+      return { ...note, text: text.trim() };
+    });
+    return { ...file, notes };
+  }
 
   async function check(file: string): Promise<string | undefined> {
     const exclusion = await rule.exclusionOf(file);

@@ -1,0 +1,74 @@
+/** Tests the export of an Obsidian vault: its comments, and its links to diagram files. */
+import { expect, test } from 'vitest';
+import { studyBlocks } from '../../src/notes/matching/study-blocks';
+import { buildDeck } from '../../src/player/build-deck';
+import { memoryEnvironment } from './environment';
+
+const build = (markdown: string, files: Record<string, string> = {}, notesChapter?: number) =>
+  buildDeck({ files: ['v/a.md'], notesChapter }, memoryEnvironment({ ...files, 'v/a.md': markdown }));
+const htmlOf = async (markdown: string) => (await build(markdown)).deck.pages.map(({ html }) => html).join('');
+const warningAt = (line: number): string => `a.md, line ${line}: An Obsidian comment (%%) is omitted.`;
+
+test.each<[string, string, number[]]>([
+  ['a %%secret%% b', 'a  b', [1]],
+  ['%%secret%%     *a*', '*a*', [1]],
+  ['a\n\n%%\nsecret\n\n# secret\n\n- secret\n%%\n\nb %%secret%%', 'a\n\nb', [3, 11]],
+  ['a %%secret\n\nsecret%% b', 'a\n\nb', [1]],
+  ['# a %%secret%%\n\nb', '# a\n\nb', [1]],
+  ['> a\n> %%\n> secret\n> %%\n> b', '> a\n>\n> b', [2]],
+  ['a\n- %%secret%%\n- b', 'a\n\n-\n- b', [2]],
+  ['| a | b |\n| - | - |\n| c %%secret%% | d |', '| a | b |\n| - | - |\n| c | d |', [3]],
+  ['a %%see https://example.org/secret%% b', 'a  b', [1]],
+  ['a %%`secret %%` ![secret](secret.png)%%', 'a', [1]],
+  ['a\n\n%%\n```mermaid\nsequenceDiagram\n%% secret\nx->>y: secret\n```\n%%', 'a', [3]],
+  ['100%% of a %%secret%%', '100%% of a', [1]],
+  ['a %% b\n\n%%secret%% c', 'a %% b\n\nc', [3]],
+  ['a %% b\n\n%%\n\nsecret\n\n%%', 'a %% b', [3]],
+  ['---\nkey: "%%"\n---\na %%secret%%', 'a', [4]],
+])('%j is exported and quoted like %j', async (markdown, visible, lines) => {
+  for (const saved of [markdown, `\uFEFF${markdown.replaceAll('\n', '\r\n')}`]) {
+    const { deck, warnings } = await build(saved);
+    expect(deck).toEqual((await build(visible)).deck);
+    expect(warnings).toEqual(lines.map(warningAt));
+    const quoted = (text: string) => studyBlocks(text, '').blocks.map((block) => block.inline());
+    expect(quoted(saved)).toEqual(quoted(visible));
+  }
+});
+
+test.each([
+  '`%%` kept `%%`',
+  '%% kept\n\n`%%`',
+  '```\n%% kept %%\n```',
+  '    %% kept %%',
+  '- a\n  ```mermaid\n  graph TD\n  %% kept\n  %% b\n  ```',
+  '<pre>%% kept %%</pre>',
+  '<!-- %% --> kept <!-- %% -->',
+  '%%\n\nkept',
+  '100%% kept\n\n50%% b',
+  '\\%% kept \\%%',
+])('%j has no comment', async (markdown) => {
+  expect(await htmlOf(markdown)).toContain('kept');
+  expect((await build(markdown)).warnings.join()).not.toContain('Obsidian');
+});
+
+test('the export of one chapter names only its own comments', async () => {
+  const { warnings } = await build('# Chapter 7\n\na %%b\n\nc%%\n\n# Chapter 8\n\nd %%e%%', {}, 8);
+  expect(warnings).toEqual([warningAt(9)]);
+});
+
+test.each([
+  ['s.mmd', 'sequenceDiagram\nalice->>bob: hello\n'],
+  ['s.puml', '@startuml\nalice -> bob: hello\n@enduml\n'],
+])('a link to %s is drawn, or gets a warning', async (name, source) => {
+  const files = { [`v/${name}`]: source };
+  const { deck } = await build(`[Session](${name})`, files);
+  expect(deck.pages.map(({ run }) => run?.authored?.steps.length)).toEqual([1]);
+  expect((await build(`See [it](${name}).`, files)).warnings).toEqual([expect.stringContaining('becomes plain text')]);
+});
+
+test('a link to a flowchart or a recording keeps its text, with a warning', async () => {
+  const { deck, errors, warnings } = await build('[Flow](f.mmd)\n\n[Login](l.har)', { 'v/f.mmd': 'graph TD\na-->b' });
+  expect(errors).toEqual([]);
+  expect(JSON.stringify(deck)).toMatch(/Flow.*Login/);
+  expect(warnings.join()).toMatch(/line 1: The diagram is omitted.*line 3: The link to l\.har becomes plain text/);
+});
