@@ -61,6 +61,8 @@ export function serveJobs(
         at: files.at,
         read: (path: string) => files.texts.get(path),
         pathsNamed: () => [...files.texts.keys()],
+        // The host has already resolved a moved base, and sends no other candidate.
+        notesEvidence: () => [...files.texts.keys()],
         loadProtocol,
       };
       job = startJob(name, { scenario, files: access }, input);

@@ -1,5 +1,6 @@
 /** What the command line and the extension supply to an export. An address is a path or a URI, as the host chooses. */
 import type { Edition } from '../base/edition';
+import type { NotesEvidence } from '../base/files/moved-file';
 import type { Gallery } from '../notes/course/gallery';
 import type { ReaderNote } from '../notes/user/notes-file';
 import type { PinnedNote } from '../rpc/messages';
@@ -56,6 +57,7 @@ interface Annotation {
 export interface Workspace {
   readonly scenarios: readonly WorkspaceScenario[];
   readonly annotations: readonly Annotation[];
+  readonly notesEvidence: NotesEvidence;
   /** Returns the path from the workspace folder, or only the name of a file outside it. */
   pathOf(key: string): string;
   keyOf(address: string): Promise<string>;

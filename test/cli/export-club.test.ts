@@ -113,3 +113,36 @@ test('a variant does not publish an original that has moved into an ignored fold
   expect(new Set(kinds)).toEqual(new Set(['text']));
   expect(err).toContain('it needs a file that is not included');
 });
+
+test.each(['scenarios', 'ch10'])('the variants and links follow the notes of a homework into %s', async (folder) => {
+  move(/^homework\.scenario/, folder);
+  const { kinds, notes } = await exported('ch8/meeting.md');
+  expect(kinds).toEqual(['run', 'Variant of homework', 'Variant of homework', 'text']);
+  expect(notes).toEqual(ALL_NOTES);
+});
+
+test('a variant finds an original without notes, but rejects a namesake with another setup', async () => {
+  inClub('rm', '-f', 'ch8/homework.anna.notes.md', 'ch8/meeting.md');
+  move(/^homework\.scenario/, 'scenarios');
+  expect((await exported('ch8')).kinds.toSorted()).toEqual([
+    'Variant of homework',
+    'Variant of homework',
+    'run',
+    'run',
+  ]);
+
+  const moved = 'club/scenarios/homework.scenario.yaml';
+  file(moved, readFileSync(pathOf(moved), 'utf8').replace('latency: 2ms', 'latency: 3ms'));
+  const { status, err } = await faultline('run', 'club/ch8/homework-clock-node-1-ahead-5-df1c769c.scenario.yaml');
+  expect(status).not.toBe(0);
+  expect(err).toContain('check whether it is now ../scenarios/homework.scenario.yaml');
+});
+
+test('an Obsidian comment in a member’s note is omitted, with its line', async () => {
+  const path = 'club/ch8/homework.anna.notes.md';
+  file(path, `${readFileSync(pathOf(path), 'utf8')}%%ANNA-9%%\n`);
+  inClub('add', '-A');
+  const { notes, err } = await exported('ch8/meeting.md');
+  expect(notes).toEqual(ALL_NOTES);
+  expect(err).toContain('homework.anna.notes.md, line 8: An Obsidian comment');
+});

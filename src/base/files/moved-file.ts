@@ -25,7 +25,12 @@ export interface Move {
   readonly candidates: readonly string[];
   /** Several candidates have equal evidence. */
   readonly isAmbiguous: boolean;
+  /** The file name is the only evidence for `found`. */
+  readonly isGuess?: true;
 }
+
+/** Returns the runs of the notes files that link to a missing path. Undefined if no notes file has that link. */
+export type NotesEvidence = (target: string) => readonly string[] | undefined;
 
 const MAX_LISTED_CANDIDATES = 3;
 
@@ -34,6 +39,25 @@ export function findMoved(link: BrokenLink, namesakes: readonly Namesake[]): Mov
   if (candidates.length === 0) return { candidates: namesakes.map(({ path }) => path), isAmbiguous: false };
   if (candidates.length > 1) return { candidates, isAmbiguous: true };
   return { found: candidates[0]!, candidates, isAmbiguous: false };
+}
+
+/** Resolves a link without a title. Notes files store the title of their run, so the link follows them. */
+export function findMovedRun(target: string, paths: readonly string[], notes?: NotesEvidence): Move {
+  const move = findMoved(
+    { target },
+    paths.map((path) => ({ path })),
+  );
+  const annotated = move.found === undefined && paths.length > 0 ? notes?.(target) : undefined;
+  const candidates = paths.filter((path) => annotated?.includes(path));
+  return candidates.length === 1 ? { found: candidates[0]!, candidates, isAmbiguous: false } : move;
+}
+
+/** Resolves the original of a variant. If it has no notes, the rule for a notes file without a title applies. */
+export function findMovedOriginal(target: string, paths: readonly string[], notes?: NotesEvidence): Move {
+  const move = findMovedRun(target, paths, notes);
+  const candidates = paths.filter((path) => !differInNumbers(path, target));
+  const canGuess = move.found === undefined && candidates.length === 1 && notes?.(target) === undefined;
+  return canGuess ? { found: candidates[0]!, candidates, isAmbiguous: false, isGuess: true } : move;
 }
 
 function supportedPaths({ target, title, notesFile }: BrokenLink, namesakes: readonly Namesake[]): string[] {

@@ -11,6 +11,7 @@ import { MAX_TEXT_CHARS } from '../../scenario/schema/limits';
 import { bundledPath, bundledScenario, gallery } from '../inputs/bundled';
 import { readText } from '../inputs/input';
 import { namesIn, pathsNamed } from './list-folder';
+import { runsOfNotesOn } from './notes-evidence';
 import { joinPath, withSlashes } from './paths';
 import { loadProtocol } from '../inputs/protocols';
 import { readBytesSync, readUtf8Sync } from './read-files';
@@ -33,10 +34,11 @@ export function scenarioFileAccess({ path, displayPath }: ScenarioPaths): Files 
   const inside = isBundled || isInside(process.cwd(), absolutePath);
   const root = isBundled ? bundledPath('') : inside ? process.cwd() : dirname(absolutePath);
   const at = withSlashes(relative(root, absolutePath));
-  return {
+  const files: Files = {
     at,
     loadProtocol,
     pathsNamed: (name) => (isBundled ? [] : pathsNamed(root, name)),
+    notesEvidence: (target) => runsOfNotesOn(target, root, files.read),
     read(file) {
       const bundled = bundledFile(file);
       if (bundled !== undefined) return readUtf8Sync(bundled);
@@ -59,6 +61,7 @@ export function scenarioFileAccess({ path, displayPath }: ScenarioPaths): Files 
       ];
     },
   };
+  return files;
 }
 
 /** Returns the absolute path of the bundled scenario that a path of `Files` refers to, if any. */

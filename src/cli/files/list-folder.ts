@@ -18,11 +18,15 @@ export function subfoldersOf(folder: string): string[] {
   return entries.filter((entry) => !isAppleDouble(entry.name) && isSubfolder(folder, entry)).map(({ name }) => name);
 }
 
+export function pathsNamed(root: string, name: string): string[] {
+  return pathsMatching(root, (each) => each.normalize() === name.normalize());
+}
+
 /**
- * Returns the paths from `root` of the files with a name, outside hidden folders, linked folders and `node_modules`.
+ * Returns the paths from `root` of the matching files, outside hidden folders, linked folders and `node_modules`.
  * Returns none if there are too many folders, because a partial result could hide an ambiguity.
  */
-export function pathsNamed(root: string, name: string): string[] {
+export function pathsMatching(root: string, matches: (name: string) => boolean): string[] {
   const paths: string[] = [];
   const folders = [''];
   for (const folder of folders) {
@@ -30,7 +34,7 @@ export function pathsNamed(root: string, name: string): string[] {
     for (const entry of readableEntries(join(root, folder))) {
       if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
       if (isSubfolder(join(root, folder), entry)) folders.push(`${folder}${entry.name}/`);
-      else if (entry.name.normalize() === name.normalize()) paths.push(folder + entry.name);
+      else if (matches(entry.name)) paths.push(folder + entry.name);
     }
   }
   return paths;

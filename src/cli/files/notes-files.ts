@@ -9,7 +9,13 @@ import { decodeFile, decodeFileText, guessWarning } from '../../formats/io/norma
 import { diskSpelling } from '../../notes/user/disk-spelling';
 import { nodeDisk } from '../../notes/user/node-disk';
 import { MAX_NOTES_FILE_BYTES, isNotesFile } from '../../notes/user/notes-name';
-import { createOwnerRule, mayName, omissionWarning, orphanWarning } from '../../notes/user/notes-owner';
+import {
+  createOwnerRule,
+  mayName,
+  notesEvidenceOf,
+  omissionWarning,
+  orphanWarning,
+} from '../../notes/user/notes-owner';
 import type { Owner } from '../../notes/user/notes-owner';
 import { entryNames, incompleteSearchWarning, searchFiles } from '../../notes/user/notes-search';
 import { BUNDLED_PREFIX, storedRunTitle, titleLink } from '../../notes/user/notes-title';
@@ -44,6 +50,7 @@ export interface WorkspaceNotes {
 interface NotesFile extends Owner {
   readonly address: string;
   readonly notes: readonly ReaderNote[];
+  readonly source?: string;
   readonly encodingWarning?: string | undefined;
   readonly omission?: string | undefined;
 }
@@ -119,7 +126,7 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
       const annotations = (await files).flatMap(({ address, runs, notes }) =>
         runs.length > 0 ? { notesFile: address, runs, notes } : [],
       );
-      return { scenarios, annotations, pathOf, keyOf, addressOf };
+      return { scenarios, annotations, notesEvidence: notesEvidenceOf(await files), pathOf, keyOf, addressOf };
     },
     warnings: async () => [
       ...((await search).isComplete ? [] : [incompleteSearchWarning(root)]),
@@ -154,7 +161,7 @@ export async function workspaceNotes(input: string): Promise<WorkspaceNotes> {
       const { source, notes, omission } = decoded ? parseNotesFile(decoded.text) : unreadNotesFile();
       const owner =
         notes.length === 0 ? { runs: [] } : await ownerOf(address, titleLink(source), storedRunTitle(source));
-      return { address, notes, omission, encodingWarning, ...owner };
+      return { address, source, notes, omission, encodingWarning, ...owner };
     } catch (error) {
       if (!isFileError(error)) throw error;
       return { address, notes: [], runs: [], problem: `the file cannot be read: ${fileErrorCause(error)}` };

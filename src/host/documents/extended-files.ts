@@ -46,6 +46,7 @@ export async function loadExtendedFiles(
   const texts = new Map<string, string | undefined>();
   const uris: Uri[] = [];
   const namesakes = new Set<string>();
+  let notesEvidence: Files['notesEvidence'];
   let from = at;
   for (let current: string | undefined = text; current !== undefined && texts.size <= 2 * MAX_EXTENDED;) {
     const paths = extendedPaths(from, readYaml(current, SILENT).root).filter((path) => path !== at);
@@ -63,7 +64,8 @@ export async function loadExtendedFiles(
     const [missing] = paths;
     if (missing === undefined || paths.some((path) => texts.get(path) !== undefined)) continue;
     for (const path of await pathsNamed(uri, baseName(missing))) namesakes.add(path);
-    const { found } = movedBase(missing, [...namesakes], [at, ...texts.keys()]);
+    if (namesakes.size > 0) notesEvidence ??= await loadNotesEvidence(root);
+    const { found } = movedBase(missing, [...namesakes], [at, ...texts.keys()], notesEvidence);
     if (found === undefined) break;
     uris.push(addressOf(uri, found));
     current = await read(addressOf(uri, found));
@@ -78,7 +80,11 @@ export async function loadExtendedFiles(
         ...(await loadBundledBases()).keys(),
       ]
     : [];
-  return { files: { at, read: (path) => texts.get(path), known, pathsNamed: () => [...namesakes] }, uris, texts };
+  return {
+    files: { at, read: (path) => texts.get(path), known, pathsNamed: () => [...namesakes], notesEvidence },
+    uris,
+    texts,
+  };
 }
 
 /** Resolves to the paths of the files with a name in the workspace folder of a scenario. */
@@ -88,6 +94,17 @@ async function pathsNamed(scenario: Uri, name: string): Promise<string[]> {
   const { notesIndex, uriAt } = await import('./notes-index');
   const addresses = await (await notesIndex().workspaceFiles()).filesNamed(name);
   return addresses.flatMap((address) => pathInside(root, uriAt(address)) ?? []);
+}
+
+async function loadNotesEvidence(root: Uri): Promise<Files['notesEvidence']> {
+  const [{ addressOfUri, uriAt }, { allNotesFiles }, { notesEvidenceOf }] = await Promise.all([
+    import('./notes-index'),
+    import('./notes-files'),
+    import('../../notes/user/notes-owner'),
+  ]);
+  const runsOf = notesEvidenceOf(await allNotesFiles());
+  return (target) =>
+    runsOf(addressOfUri(Uri.joinPath(root, target)))?.flatMap((run) => pathInside(root, uriAt(run)) ?? []);
 }
 
 export async function bundledScenarioUri(id: string): Promise<Uri | undefined> {

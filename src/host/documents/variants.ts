@@ -1,6 +1,7 @@
 /** The variants among the workspace's scenarios, by the rule of notes/user/variants.ts, and the notes of each run. */
 import { addTo } from '../../base/structures/collections';
 import type { ReaderNote } from '../../notes/user/notes-file';
+import { notesEvidenceOf } from '../../notes/user/notes-owner';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
 import { findVariants, originalReferenceOf } from '../../notes/user/variants';
 import type { OriginalReference, Variants } from '../../notes/user/variants';
@@ -21,15 +22,21 @@ let latest: WorkspaceVariants | undefined;
 
 export async function workspaceVariants(): Promise<WorkspaceVariants> {
   const [scenarios, { bundled }] = await Promise.all([notesIndex().scenarios(), notesIndex().workspaceFiles()]);
-  const previous = latest;
-  if (previous?.files.size === scenarios.length && scenarios.every((file) => previous.files.get(file.address) === file))
-    return previous;
-  const variants = findVariants(
-    scenarios.map((file) => ({ address: file.address, reference: referenceOf(file) })),
-    bundled,
-  );
+  if (isCurrent(latest, scenarios)) return latest!;
+  const referring = scenarios.map((file) => ({ address: file.address, reference: referenceOf(file) }));
+  // Only a broken path needs the notes files.
+  let needsNotes = false;
+  let variants = findVariants(referring, bundled, () => void (needsNotes = true));
+  if (needsNotes) variants = findVariants(referring, bundled, notesEvidenceOf(await allNotesFiles()));
   const files = new Map(scenarios.map((file) => [file.address, file]));
-  return (latest = { ...variants, files, version: (previous?.version ?? 0) + 1 });
+  if (!isCurrent(latest, scenarios)) latest = { ...variants, files, version: (latest?.version ?? 0) + 1 };
+  return latest!;
+}
+
+function isCurrent(snapshot: WorkspaceVariants | undefined, scenarios: readonly IndexedFile[]): boolean {
+  return (
+    snapshot?.files.size === scenarios.length && scenarios.every((file) => snapshot.files.get(file.address) === file)
+  );
 }
 
 /** Resolves to a scenario of the snapshot, or to a bundled one. */

@@ -31,6 +31,7 @@ import { resultOf } from '../slices';
 import { pathInside } from '../uris';
 import type { LiveRun } from '../view/feed';
 import { keyOf, publishedNotes, publishedReaderNotes } from './publication';
+import { notesEvidenceOf } from '../../notes/user/notes-owner';
 
 /** After cancellation, the methods reject with a `CancellationError`. If `input` is one scenario, its what-if is exported. */
 export async function playerEnvironment(
@@ -113,9 +114,11 @@ async function contentOf(folder: Uri): Promise<FolderContent> {
 
 async function readWorkspace(): Promise<Workspace> {
   const files = await notesIndex().scenarios();
+  const notesFiles = await allNotesFiles();
   return {
     scenarios: files.map(({ address: key, text = '' }) => ({ key, path: workspacePathOf(key), text })),
-    annotations: (await allNotesFiles()).flatMap(({ address, storedNotes, runs }) =>
+    notesEvidence: notesEvidenceOf(notesFiles),
+    annotations: notesFiles.flatMap(({ address, storedNotes, runs }) =>
       storedNotes.length > 0 ? { notesFile: address, runs, notes: storedNotes } : [],
     ),
     keyOf: (address) => keyOf(Uri.parse(address)),

@@ -13,7 +13,7 @@ import { addTo } from '../../base/structures/collections';
 import { foldedPath } from '../../base/files/file-names';
 import { memoize } from '../../base/structures/memoize';
 import { findMoved, foundText, notFoundText } from '../../base/files/moved-file';
-import type { Move, Namesake } from '../../base/files/moved-file';
+import type { Move, Namesake, NotesEvidence } from '../../base/files/moved-file';
 import { baseName } from '../../base/files/relative-path';
 import { NOTES_EXTENSION, comparableName } from './notes-name';
 import { BUNDLED_PREFIX } from './notes-title';
@@ -38,6 +38,15 @@ export interface Owner {
   readonly problem?: string;
   /** A clause that says how a broken link was resolved. */
   readonly guess?: string;
+  /** The address to which a broken link leads. */
+  readonly missingRun?: string;
+}
+
+export function notesEvidenceOf(owners: readonly Owner[]): NotesEvidence {
+  return (target) => {
+    const linking = owners.filter(({ missingRun }) => missingRun?.normalize() === target.normalize());
+    return linking.length === 0 ? undefined : linking.flatMap(({ runs }) => runs);
+  };
 }
 
 /** `link` is the path in the title of the file, and `title` is its `storedRunTitle`. */
@@ -121,10 +130,11 @@ export function createOwnerRule(files: WorkspaceFiles): OwnerRule {
     const neighbour = await existing(folderOf(file) + name);
     if (neighbour !== undefined) paths.add(neighbour);
     const move = findMoved({ target, title, notesFile: file }, await Promise.all([...paths].map(withTitle)));
-    if (move.found !== undefined) return { runs: [move.found], guess: foundText(link, displayed(move.found)) };
+    if (move.found !== undefined)
+      return { runs: [move.found], guess: foundText(link, displayed(move.found)), missingRun: target };
     // A scenario with the title may be the renamed run or a copy of it, so it is only proposed.
     const renamed = move.isAmbiguous || title === undefined ? [] : await scenariosTitled(title, folderOf(target));
-    return withoutRun(renamed.length > 0 ? { ...move, candidates: renamed } : move, name);
+    return { ...withoutRun(renamed.length > 0 ? { ...move, candidates: renamed } : move, name), missingRun: target };
   }
 
   async function scenariosTitled(title: string, folder: string): Promise<string[]> {
@@ -156,7 +166,7 @@ export function createOwnerRule(files: WorkspaceFiles): OwnerRule {
 }
 
 /** A formatter can change the punctuation and the spaces of a title. */
-function comparableTitle(title: string | undefined): string | undefined {
+export function comparableTitle(title: string | undefined): string | undefined {
   return title
     ?.normalize()
     .toLowerCase()

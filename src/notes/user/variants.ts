@@ -9,8 +9,8 @@
  */
 import { addTo } from '../../base/structures/collections';
 import { foldedPath } from '../../base/files/file-names';
-import { findMoved, notFoundText } from '../../base/files/moved-file';
-import type { Move } from '../../base/files/moved-file';
+import { findMovedOriginal, notFoundText } from '../../base/files/moved-file';
+import type { Move, NotesEvidence } from '../../base/files/moved-file';
 import { baseName } from '../../base/files/relative-path';
 import { isBaseName, withExtension } from '../../scenario/parse/base-path';
 import { pathFrom } from '../../scenario/parse/extend';
@@ -65,9 +65,13 @@ function extendOf(text: string): string | undefined {
 }
 
 /** `files` are all scenarios of the workspace, including originals. A bundled scenario is never a variant. */
-export function findVariants(files: readonly ScenarioFile[], bundled: readonly string[]): Variants {
+export function findVariants(
+  files: readonly ScenarioFile[],
+  bundled: readonly string[],
+  notes?: NotesEvidence,
+): Variants {
   const addresses = files.map(({ address }) => address);
-  const resolve = createResolver(addresses, bundled);
+  const resolve = createResolver(addresses, bundled, notes);
   const originals = new Map<string, string>();
   const children = new Map<string, string[]>();
   const problems = new Map<string, string>();
@@ -111,7 +115,11 @@ export function findVariants(files: readonly ScenarioFile[], bundled: readonly s
   }
 }
 
-function createResolver(addresses: readonly string[], bundled: readonly string[]): (file: ScenarioFile) => Move {
+function createResolver(
+  addresses: readonly string[],
+  bundled: readonly string[],
+  notes: NotesEvidence | undefined,
+): (file: ScenarioFile) => Move {
   const nameKey = (path: string): string => foldedPath(baseName(path));
   const bundledByName = new Map(bundled.map((address) => [nameKey(address), address]));
   const byName = new Map<string, string[]>();
@@ -129,9 +137,6 @@ function createResolver(addresses: readonly string[], bundled: readonly string[]
     const exact = (link && linked(link)) ?? (extend && extended(extend));
     if (exact !== undefined) return { found: exact, candidates: [exact], isAmbiguous: false };
     const written = extend ?? link!;
-    return findMoved(
-      { target: resolved(folderOf(address), written) },
-      namesakes(written).map((path) => ({ path })),
-    );
+    return findMovedOriginal(resolved(folderOf(address), written), namesakes(written), notes);
   };
 }

@@ -120,7 +120,8 @@ function dependenciesOf(draft: Draft | undefined): { paths: string[]; guesses: s
     if (text !== undefined) paths.add(path);
     return text;
   };
-  const { problems } = parseScenario(draft.text, draft.models, { at: files.at, read, pathsNamed: files.pathsNamed });
+  const { at, pathsNamed, notesEvidence } = files;
+  const { problems } = parseScenario(draft.text, draft.models, { at, read, pathsNamed, notesEvidence });
   const root = '../'.repeat(files.at.split('/').length - 1);
   return {
     paths: [...paths].filter((path) => bundledIdOf(path) === undefined).map((path) => root + path),

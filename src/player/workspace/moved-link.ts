@@ -1,6 +1,6 @@
 /** Resolves a document's link to a run, which may have moved. Only published scenarios are candidates. */
 import { foldedPath } from '../../base/files/file-names';
-import { findMoved, foundText, notFoundText } from '../../base/files/moved-file';
+import { findMovedRun, foundText, notFoundText } from '../../base/files/moved-file';
 import { baseName } from '../../base/files/relative-path';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
 import type { PageList } from '../page-list';
@@ -14,9 +14,9 @@ export async function linkedRun({ environment, warnings }: PageList, path: strin
   if (workspace === undefined) return address;
 
   const name = foldedPath(baseName(path));
-  const namesakes = workspace.scenarios.flatMap(({ key }) => (foldedPath(baseName(key)) === name ? { path: key } : []));
+  const namesakes = workspace.scenarios.flatMap(({ key }) => (foldedPath(baseName(key)) === name ? key : []));
   if (namesakes.length === 0) return address;
-  const move = findMoved({ target: await workspace.keyOf(address) }, namesakes);
+  const move = findMovedRun(await workspace.keyOf(address), namesakes, workspace.notesEvidence);
   if (move.found === undefined) throw new PageError(`${path} ${notFoundText(move, workspace.pathOf)}`);
   const warning = `${environment.nameOf(from)}: ${foundText(path, workspace.pathOf(move.found))}.`;
   if (!warnings.includes(warning)) warnings.push(warning);

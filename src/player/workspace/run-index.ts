@@ -35,7 +35,7 @@ export function bundledKeyOf({ path }: { readonly path: string }): string {
 export function indexRuns(workspace: Workspace, gallery: Gallery): RunIndex {
   const scenarios = withoutCopiedScenarios(workspace.scenarios);
   const references = scenarios.map(({ key, text }) => ({ address: key, reference: originalReferenceOf(text) }));
-  const variants = findVariants(references, gallery.scenarios.map(bundledKeyOf));
+  const variants = findVariants(references, gallery.scenarios.map(bundledKeyOf), workspace.notesEvidence);
   const texts = new Map(scenarios.map(({ key, text }) => [key, text]));
   const source: WorkspaceRuns = {
     pathOf: workspace.pathOf,

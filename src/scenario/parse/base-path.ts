@@ -1,6 +1,6 @@
 /** Resolves the value of `extend` to a file of the user or, failing that, to a bundled scenario. */
-import { findMoved } from '../../base/files/moved-file';
-import type { Move } from '../../base/files/moved-file';
+import { findMovedOriginal } from '../../base/files/moved-file';
+import type { Move, NotesEvidence } from '../../base/files/moved-file';
 import { baseName, resolvePath } from '../../base/files/relative-path';
 
 const EXTENSION = '.scenario.yaml';
@@ -26,14 +26,16 @@ export function basePaths(currentPath: string, name: string): string[] {
 }
 
 /** Finds a missing base among `paths`. A hidden folder is skipped, and so are the files that already extend it. */
-export function movedBase(target: string, paths: readonly string[], extending: readonly string[]): Move {
+export function movedBase(
+  target: string,
+  paths: readonly string[],
+  extending: readonly string[],
+  notes?: NotesEvidence,
+): Move {
   const namesakes = paths
     .filter((path) => baseName(path).normalize() === baseName(target).normalize())
     .filter((path) => path !== target && !extending.includes(path) && !/(?:^|\/)\./.test(path));
-  return findMoved(
-    { target },
-    namesakes.map((path) => ({ path })),
-  );
+  return findMovedOriginal(target, namesakes, notes);
 }
 
 /** Returns the id of the bundled scenario that a name refers to if no such file exists. A name with a folder has none. */

@@ -10,6 +10,7 @@
  */
 import type { ProtocolLoader } from '../../kernel/api/user-code';
 import { candidatesText, foundText, notFoundText } from '../../base/files/moved-file';
+import type { NotesEvidence } from '../../base/files/moved-file';
 import { baseName, resolvePath } from '../../base/files/relative-path';
 import { nearest } from '../../base/wording/suggest';
 import { basePaths, bundledIdOf, isBaseName, movedBase, withoutExtension } from './base-path';
@@ -29,6 +30,7 @@ export interface Files {
   readonly known?: readonly string[];
   /** Returns at least the paths with this file name, to find a moved base. */
   readonly pathsNamed?: ((name: string) => readonly string[]) | undefined;
+  readonly notesEvidence?: NotesEvidence | undefined;
   /** Present only where user code may run. Without it, a scenario with `model: ./file.ts` is an error. */
   readonly loadProtocol?: ProtocolLoader;
 }
@@ -109,6 +111,8 @@ interface MergedLayers {
   readonly root: Tree;
   readonly complete: boolean;
   readonly isTitleStale?: boolean;
+  /** Set if a moved base was identified only by its name. It reports that base as missing. */
+  readonly rejectGuess?: (() => void) | undefined;
   /** The offset from which the extended files describe another run. */
   readonly otherRunFrom?: number | undefined;
   /** The merged tree of the base whose controls the file inherits. `root` has only its own controls. */
@@ -128,6 +132,7 @@ export function mergeLayers(root: Tree, files: Files | undefined, report: Report
   let currentPath = files?.at ?? '';
   const seen = [currentPath];
   let complete = true;
+  let rejectGuess: MergedLayers['rejectGuess'];
   for (let value: Tree | undefined = own.value; value !== undefined; value = entryAt(layers.at(-1), 'extend')?.value) {
     // A malformed path is reported later, when the key is validated.
     const next =
@@ -136,6 +141,7 @@ export function mergeLayers(root: Tree, files: Files | undefined, report: Report
         : undefined;
     complete = next !== undefined;
     if (next === undefined) break;
+    rejectGuess ??= next.rejectGuess;
     currentPath = next.path;
     seen.push(currentPath);
     const start = report.include(currentPath, next.text, own.value.span);
@@ -156,6 +162,7 @@ export function mergeLayers(root: Tree, files: Files | undefined, report: Report
     root: mergeAll(layers),
     controlsBase: controlsBaseOf(layers),
     complete,
+    rejectGuess,
   };
 }
 
@@ -174,6 +181,11 @@ function controlsBaseOf(layers: readonly MapTree[]): MapTree | undefined {
   return mergeAll(layers.slice(owner));
 }
 
+interface Layer extends Pick<MergedLayers, 'rejectGuess'> {
+  readonly path: string;
+  readonly text: string;
+}
+
 /** Loads the file that a path refers to. On failure, reports an error and returns undefined. */
 function nextLayer(
   rawPath: string,
@@ -181,7 +193,7 @@ function nextLayer(
   seen: readonly string[],
   files: Files | undefined,
   report: Report,
-): { readonly path: string; readonly text: string } | undefined {
+): Layer | undefined {
   const fail = (code: string, message: string, suggestion?: string): undefined => {
     report.error(code, span, message, suggestion);
     return undefined;
@@ -201,19 +213,20 @@ function nextLayer(
   if (seen.length > MAX_EXTENDED) return fail('too-deep', `more than ${MAX_EXTENDED} files extend one another here`);
   const text = files.read(path);
   if (text !== undefined) return { path, text };
-  const move = movedBase(path, files.pathsNamed?.(baseName(path)) ?? [], seen);
+  const move = movedBase(path, files.pathsNamed?.(baseName(path)) ?? [], seen, files.notesEvidence);
   const relative = (other: string): string => pathFrom(currentPath, other);
-  const movedText = move.found === undefined ? undefined : files.read(move.found);
-  if (move.found !== undefined && movedText !== undefined) {
-    report.warn(MOVED_FILE, span, foundText(quotedPath, relative(move.found)), relative(move.found));
-    return { path: move.found, text: movedText };
-  }
-  if (move.isAmbiguous) return fail('missing-file', `${quotedPath} ${notFoundText(move, relative)}`);
-  if (move.candidates.length > 0)
-    return fail(
+  const failWithCandidates = (): undefined =>
+    fail(
       'missing-file',
       `there is no file ${quotedPath} (${path}); check whether it is now ${candidatesText(move, relative)}`,
     );
+  const movedText = move.found === undefined ? undefined : files.read(move.found);
+  if (move.found !== undefined && movedText !== undefined) {
+    report.warn(MOVED_FILE, span, foundText(quotedPath, relative(move.found)), relative(move.found));
+    return { path: move.found, text: movedText, rejectGuess: move.isGuess && failWithCandidates };
+  }
+  if (move.isAmbiguous) return fail('missing-file', `${quotedPath} ${notFoundText(move, relative)}`);
+  if (move.candidates.length > 0) return failWithCandidates();
   const others = (files.known ?? []).filter((each) => !seen.includes(each));
   const paths = others.filter((each) => bundledIdOf(each) === undefined).map((each) => pathFrom(currentPath, each));
   const ids = others.flatMap((each) => bundledIdOf(each) ?? []);

@@ -84,6 +84,8 @@ export function parseSource(
     ...resolveControls(value, root, resolved.world, { scope, report }),
   ];
   const foundBy = resolveSearch(root as MapTree, available, report);
+  // A kept variant stores the hash of its setup, which refutes a wrong guess of its original.
+  if (resolved.staleVerdictSpan !== undefined) merged?.rejectGuess?.();
   if (report.hasErrors) return { problems: report.problems() };
   const { isTitleStale, otherRunFrom } = merged ?? {};
   const isAboutStale = isTitleStale && entryAt(ownRoot, 'about') === undefined;

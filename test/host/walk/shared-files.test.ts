@@ -382,6 +382,18 @@ test('a link opens a moved variant, which finds its original, and no file is edi
   expect(filesOf(window)).toEqual(files);
 });
 
+test('a variant follows the notes of its original into another folder of a series', async () => {
+  const window = windowWith({
+    'week2/task.scenario.yaml': 'faultline: 1\nextend: reply-lost\ntitle: Retries\n',
+    'week3/task.scenario.yaml': 'faultline: 1\ntitle: Unfinished\n',
+    'week1/task.notes.md': '# Notes on [Retries](task.scenario.yaml)\n\n## The whole run\n\nA note.\n',
+    'week1/mine.scenario.yaml': 'faultline: 1\nextend: task.scenario.yaml\n',
+  });
+  const uri = Uri.file(`${FOLDER}/week1/mine.scenario.yaml`).toString();
+  await settled(window, window.execute('faultline.openPlace', { uri, place: '' }));
+  expect(pageOf(window).length).toBeGreaterThan(0);
+});
+
 const SAVES_TESTS = `
   import { commands } from 'vscode';
   import { activate as start } from './activate';
