@@ -6,7 +6,8 @@
  */
 import type { PlainObject } from '../base/plain';
 import type { ReadCondition, WorkloadItem } from './api/spec';
-import { enqueue, RANK_WORKLOAD } from './queue';
+import { RANK_WORKLOAD } from './queue';
+import { release } from './state';
 import type { LastRead, NodeState, WorldState } from './state';
 
 type Decision =
@@ -34,11 +35,7 @@ export function decide(item: WorkloadItem, read: LastRead | undefined): Decision
 /** Records the end of the client's last read, and schedules the deferred items in their order. */
 export function finishRead(world: WorldState, node: NodeState, result: LastRead): void {
   node.lastRead = result;
-  for (const { entry, arrivedUs } of node.deferred) {
-    const id = world.nextId++;
-    world.arrived.set(id, arrivedUs);
-    enqueue(world.queue, world.nowUs, RANK_WORKLOAD, id, entry);
-  }
+  for (const { entry, arrivedUs } of node.deferred) release(world, RANK_WORKLOAD, entry, arrivedUs);
   node.deferred = [];
 }
 

@@ -10,14 +10,14 @@ import type { EventDetails } from './event';
 import type { Timer } from './api/process';
 import { continuesInterrupted, trackItem, trackMissedItem } from './client-transactions';
 import { decide } from './dependent-operations';
-import { drawArguments, planNext } from './workload';
+import { drawArguments, planNext, wouldOvertake } from './workload';
 import { isPartitioned } from './network';
 import { finishSync } from './disk/node-disk';
 import { freezePlain } from '../base/plain';
-import { refOf, TIMER, packEntry } from './queue';
+import { RANK_RESUMED, refOf, TIMER, packEntry } from './queue';
 import { recordDelivery, recordLoss } from './sending';
 import type { WorldSpec } from './api/spec';
-import { emitCaused, emitNote, indexOf, isPaused, LimitReached, ModelError } from './state';
+import { emitCaused, emitNote, indexOf, isPaused, LimitReached, ModelError, release } from './state';
 import type { NodeState, Triggers, WorldState } from './state';
 import { triggeringEvent, isPrevented, NodeCrashed, matchNewEvents, runAtomically } from './triggers';
 
@@ -65,6 +65,7 @@ export function invokeOperation(world: WorldState, entry: number, arrivedUs: num
   const node = world.nodes[indexOf(world, item.client)]!;
   const load = world.loads?.get(at);
   if (load !== undefined && arrivedUs < 0) planNext(world, at, load);
+  if (arrivedUs < 0 && wouldOvertake(world, at)) return release(world, RANK_RESUMED, entry, world.nowUs);
   if (!node.up) {
     trackMissedItem(world, node, entry);
     return noteNotInvoked(world, node, entry);

@@ -23,7 +23,10 @@ export const FAULT_END = 7;
 export const RANK_END = 0;
 export const RANK_FAULT = 1;
 export const RANK_WORKLOAD = 2;
-/** Input held for a paused node comes before input that arrives just as it resumes. */
+/**
+ * Input held for a paused node comes before a message or timer that is due just as it resumes. An operation that is due
+ * then gets this rank only if it would overtake a held operation, because the ranks determine stored trace hashes.
+ */
 export const RANK_RESUMED = 3;
 export const RANK_ORDINARY = 4;
 

@@ -7,7 +7,7 @@
 import { sampleUs } from './distribution';
 import { exp, ln } from './exact-math';
 import type { Plain, PlainObject } from '../base/plain';
-import { INVOKE, RANK_WORKLOAD } from './queue';
+import { idOf, INVOKE, kindOf, RANK_WORKLOAD, refOf } from './queue';
 import { nextUniform, seedStream, STREAM_WORDS } from './rng';
 import type { Draw } from './api/spec';
 import { schedule } from './state';
@@ -48,6 +48,21 @@ export function planNext(world: WorldState, item: number, load: Load): void {
 /** Schedules the next operation of the closed-loop item that waited for this return. */
 export function planAfterReturn(world: WorldState, loads: ReadonlyMap<number, Load>, operation: number): void {
   for (const [item, load] of loads) if (load.open.delete(operation)) plan(world, item, load);
+}
+
+/**
+ * Whether an earlier operation of this item's client was held, and is still in the queue. The operations of one
+ * repeated item get their arguments at their invocation, so they cannot overtake each other.
+ */
+export function wouldOvertake({ queue, arrived, spec: { workload } }: WorldState, item: number): boolean {
+  if (arrived.size === 0) return false;
+  for (let position = 0; position < queue.size; position++) {
+    const entry = queue.entry[position]!;
+    if (kindOf(entry) !== INVOKE || !arrived.has(idOf(queue.order[position]!))) continue;
+    const other = refOf(entry);
+    if (other !== item && workload[other]!.client === workload[item]!.client) return true;
+  }
+  return false;
 }
 
 /** Samples the arguments of the next operation of a repeated item. */

@@ -180,6 +180,33 @@ describe('pause', () => {
     ]);
   });
 
+  it.each<[string, FaultSpec[]]>([
+    ['one pause', faults],
+    ['two adjacent pauses', [...faults, { kind: 'pause', node: 'b', atUs: 50_000, forUs: 5_000 }]],
+  ])('keeps the order of held operations and those that are due at the resume: %s', (_, pauses) => {
+    const world = play(
+      [30_000, 40_000, 50_000, 50_000].map((atUs, k) => [atUs, 'b', timer(`t${k}`, 1)]),
+      { faults: pauses },
+    );
+    expect(pick(world, ['timer'], ['name'])).toEqual(['t0', 't1', 't2', 't3'].map((name) => ({ name })));
+  });
+
+  it('does not postpone an operation for a held message or for another client, so stored hashes stay', () => {
+    const world = play(
+      [
+        [12_000, 'a', send('b')],
+        [30_000, 'c'],
+        [50_000, 'b'],
+      ],
+      { faults: [...faults, { kind: 'pause', node: 'c', atUs: 20_000, forUs: 30_000 }] },
+    );
+    expect(pick(world, ['invoke', 'deliver'], ['kind', 'node']).slice(1)).toEqual([
+      { kind: 'invoke', node: 1 },
+      { kind: 'deliver', node: 1 },
+      { kind: 'invoke', node: 2 },
+    ]);
+  });
+
   it('is extended by an overlapping pause', () => {
     const world = play([], {
       faults: [

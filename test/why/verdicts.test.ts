@@ -181,6 +181,11 @@ test.each([111, 1_100])('after a crash at %i ms, the ring of convergence marks t
   expect([result, eventCaption(trace, event)]).toEqual(['the running replicas converge', 'replica-3 stores “pasta”']);
 });
 
+test.each([49, 50, 51])('a client that starts %i ms late still causes write skew', async (forMs) => {
+  const { bar } = await apply(await openBundled('isolation-write-skew'), pause('ben', 0, forMs));
+  expect(bar).toMatchObject({ kind: 'failure', result: 'write skew' });
+});
+
 test('an election without a leader is not green', async () => {
   const { bar } = await apply(await openBundled('raft-election'), ...['s1', 's2', 's5'].map((node) => crash(node, 1)));
   expect(bar).toMatchObject({
