@@ -300,7 +300,7 @@ scenarios:
               - { holds: acknowledged-survives }
       highlight: [{ kind: deliver, type: Update }]
     rule: In a chain, the last server (the tail) acknowledges writes and serves reads. So a read sees every acknowledged write.
-    practice: use a short chain where reads must be up to date, and replicate its master too. Stop a replaced tail, because it can still serve stale reads.
+    practice: use a short chain where reads must be up to date, and replicate its master too. Stop the old tail before a new one serves, or reads can be stale.
     cost: Each server adds latency, and a slow one delays all writes.
     try: Does the write finish if the middle server crashes before it forwards “tea”?
     buttons:
@@ -355,7 +355,7 @@ scenarios:
       lastShown: { kind: deliver, type: Follow, node: db-1 }
       deciding: { kind: state, node: db-1, set: { log: [] }, nth: 2 }
     rule: After a failover, the new leader’s log wins. The old leader must discard its unreplicated writes, even acknowledged ones.
-    practice: stop the old leader and back it up. Then *rewind* its log to the last shared entry, and restart it as a follower.
+    practice: stop the old leader and back it up. Then *rewind* its log and its data to the last shared entry, and restart it as a follower.
     cost: An operator must recover the discarded writes from that backup.
     try: Turn the rewind off. Does that save “honey”?
     outcomes:

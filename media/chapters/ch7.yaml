@@ -735,7 +735,7 @@ scenarios:
           reason: No other transaction has changed that row, so both checks succeed.
       highlight: [{ kind: deliver, type: Update, from: anna }, { kind: deliver, type: Update, from: ben }]
     rule: "Snapshot isolation permits *write skew*: two transactions check one condition, and break it by writing different rows."
-    practice: run all transactions at the strictest level, `SERIALIZABLE`. If the condition depends only on existing rows, you can instead lock them with `SELECT … FOR UPDATE`.
+    practice: run all transactions at the strictest level, `SERIALIZABLE`. `SELECT … FOR UPDATE` also works here, but in PostgreSQL it misses rows that don’t match yet.
     cost: Transactions then wait or abort more often.
     try: Turn on serializable isolation. Which doctor stays on call?
     outcomes:

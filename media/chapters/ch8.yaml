@@ -279,8 +279,8 @@ scenarios:
             controls: { Backoff: on }
             expect: [{ holds: no-retry-storm }, { event: { kind: return, status: ok, count: 2 } }]
     rule: Retries add load when a server is already slow. They can keep it overloaded after the original fault has ended.
-    practice: retry only idempotent requests, and limit the attempts. Wait for a random time before each retry, and double the maximum wait each time (*exponential backoff*).
-    cost: A request that needs a retry then takes longer.
+    practice: retry only idempotent requests, after a random wait whose maximum doubles (*exponential backoff*). That only postpones load, so also limit retries to a small share of all requests.
+    cost: Some requests then take longer, or fail.
     try: Turn on backoff, and watch the queue.
     outcomes:
       - when: { Backoff: on }
@@ -431,7 +431,7 @@ scenarios:
             controls: { Monotonic clock: on }
             expect: [{ holds: elapsed-accurate }, { event: { kind: return, result: 80000, count: 3 } }]
     rule: A time-of-day clock can jump, even backward. Measure durations with a *monotonic clock*, which only moves forward.
-    practice: use a monotonic clock for timeouts (`time.monotonic()` in Python).
+    practice: use a monotonic clock for timeouts (`time.monotonic()` in Python). On Linux, it stops during a suspend, so a lease needs `CLOCK_BOOTTIME`.
     cost: You can’t compare its readings between machines.
     try: Move the jump outside the queries. Then use the switch.
     outcomes:
@@ -850,7 +850,7 @@ scenarios:
       lastShown: { kind: deliver, type: RequestVoteReply, from: s3 }
       deciding: { kind: quorum, reached: true }
     rule: Any two majorities share a node. If each node votes once, there can’t be two conflicting decisions.
-    practice: run three nodes to tolerate one failure, or five to tolerate two. Each node must store its vote on disk before it responds.
+    practice: run three nodes to tolerate one failure, or five to tolerate two. Each node must store its vote on disk before it responds. A new leader must have every acknowledged write.
     cost: Each decision takes a round trip, and a minority can decide nothing.
     try: Can s4 still win if two servers are down? And three?
     buttons:

@@ -82,7 +82,7 @@ tables:
         lesson: leader-fails
         remedies:
           - name: Rewind
-            text: Stop the old leader and back it up. Then truncate its log to the last shared entry, and restart it as a follower.
+            text: Stop the old leader and back it up. Truncate its log to the last shared entry, and undo the later changes to its data, as `pg_rewind` does. Then restart it as a follower.
             cost: Even acknowledged writes are discarded. An operator must recover them from the backup.
             lesson: leader-fails
       - problem: Needless failover
@@ -195,7 +195,7 @@ tables:
             cost: A request waits for the slowest replica of its quorum. With w = r = 2 of 3, it fails if two replicas are down.
             lesson: quorum-majority
           - name: Chain replication
-            text: The last server (the tail) acknowledges writes and serves reads. Replicate the chain’s master. Stop a replaced tail, because it can still serve stale reads.
+            text: The last server (the tail) acknowledges writes and serves reads. Replicate the chain’s master. Stop the old tail before its replacement serves, or it can return stale values.
             cost: Each server adds latency, and a slow server delays all writes.
             lesson: chain-update
       - problem: Stale replica

@@ -199,7 +199,7 @@ tables:
         lesson: isolation-write-skew
         remedies:
           - name: Locking read
-            text: Every writer locks all rows that the condition depends on with `SELECT … FOR UPDATE`, in the transaction of its write. PostgreSQL locks only existing rows, so this doesn’t stop an insert.
+            text: Every writer locks all rows that the condition depends on with `SELECT … FOR UPDATE`, in the transaction of its write. In PostgreSQL, a row that is new or doesn’t match yet is neither locked nor seen after the wait. If such a row can break the condition, use `SERIALIZABLE`. MySQL’s “repeatable read” also locks the searched range.
             cost: Transactions wait or abort more often.
             change:
               params: { level: read-committed }
@@ -268,7 +268,7 @@ tables:
         lesson: list-in-place
         remedies:
           - name: Rollback journal
-            text: First save the old data in a journal, and sync it and its directory. In SQLite, run `PRAGMA synchronous=EXTRA` on each connection, and never delete a journal yourself.
+            text: First save the old data in a journal, and sync it and its directory. Sync the new data before the journal is deleted. In SQLite, run `PRAGMA synchronous=EXTRA` on each connection, and never delete a journal yourself.
             cost: Each update writes two files, and waits for several syncs.
             lesson: list-journal
           - name: Atomic rename

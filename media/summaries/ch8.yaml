@@ -25,13 +25,13 @@ tables:
           - name: Load shedding
             text: Keep spare capacity, and reject work when a queue is full.
             cost: Some requests fail, so that the others can succeed.
-            lesson: failover-overload
+            change: { params: { queueLimit: 1 } }
       - problem: Retry storm
         text: Retries keep a server overloaded after the fault has ended.
         lesson: retry-storm
         remedies:
           - name: Exponential backoff
-            text: Retry only idempotent requests, and limit the attempts. Wait for a random time, and double its maximum after each attempt.
+            text: Retry only idempotent requests, and limit the attempts. Wait for a random time, and double its maximum after each attempt. Backoff only postpones load. If new requests keep arriving, also limit retries to a small share of them (a retry budget), or shed load.
             cost: A request that needs a retry takes longer.
             change: { params: { backoff: 2s } }
     rules: [cannot-tell-apart, two-generals]
@@ -71,7 +71,7 @@ tables:
         lesson: clock-step
         remedies:
           - name: Monotonic clock
-            text: Use it for durations and timeouts.
+            text: Use it for durations and timeouts. On Linux, it stops during a suspend, so measure a lease with `CLOCK_BOOTTIME`.
             cost: You can’t compare its readings between machines.
             change: { params: { clock: monotonic } }
       - problem: Clock skew
@@ -110,7 +110,7 @@ tables:
         lesson: primary-steps-down
         remedies:
           - name: Majority quorum
-            text: Let a majority elect the leader, and confirm each write too. Nodes reject writes from an older leader. Each node votes once per election, and stores its vote on disk before it responds.
+            text: Let a majority elect the leader, and confirm each write too. The new leader must have every acknowledged write. Nodes reject writes from an older leader. Each node votes once per election, and stores its vote on disk before it responds.
             cost: Each decision takes a round trip, and a minority can’t serve its clients. Three nodes tolerate one failure.
             lesson: raft-election
       - problem: Crash and restart

@@ -37,6 +37,13 @@ test.for(CHAPTER_IDS)('the tables of %s link to each lesson of its path', (chapt
   expect(new Set(linked)).toEqual(new Set(CONTENTS.get(chapter)!.flatMap(({ names }) => Object.keys(names))));
 });
 
+test('“Load shedding” opens a run in which a node rejects work, and the cascade stops', async () => {
+  const { lesson, gesture } = SUMMARIES.get('ch8')!.runs.find(({ claim }) => claim.design === 'Load shedding')!;
+  const { trace } = (await tryWhatIf(await openBundled(lesson), gesture))!.run;
+  expect(trace.labels).toContain('Refused');
+  expect(trace.labels).not.toContain('some-node-left');
+});
+
 test.for(CHAPTER_IDS)('each cell of %s opens a run with its result and a written verdict', async (chapter) => {
   const claims = claimsOf(chapter);
   const lines: string[] = [];

@@ -257,7 +257,7 @@ export const model: Model = {
       hasActed: occurs('timer', 'timeout'),
       effect: 'Each retry waits for a random time whose limit doubles, so the retry rate falls until the queue drains.',
       condition:
-        'New requests alone must not overload the server, and short waits or network delays can still make several retries arrive together.',
+        'Backoff only postpones load, so steady arrivals also need a retry budget or load shedding. Short waits or network delays can still make several retries arrive together.',
       cost: 'An operation that needs a retry takes longer.',
       see: 'ch8/timeouts#retry-storms',
       scenario: 'ch8/retry-storm-backoff',
