@@ -24,7 +24,7 @@ const DEFAULT_STEPS = ['unit', 'package', 'pages'];
 const VITEST_STEPS = new Set([...DEFAULT_STEPS, 'workbench']);
 const FULL_RUN_HINT = 'npm test -- --full adds the static checks, the tests tagged slow and the tests in VS Code.';
 const MISSING_DATA =
-  'Not tested without FAULTLINE_TEST_DATA: the histories of Knossos, Elle and Jepsen, and the large logs of ShiViz.';
+  'Not tested without FAULTLINE_TEST_DATA: the public files of Porcupine, Knossos, Elle, Jepsen, ShiViz and Jaeger UI.';
 
 const host = optionValue('--host') ?? defaultHost(process);
 const isSoak = process.argv.includes('--soak');

@@ -1,11 +1,12 @@
-/** Finds public histories, logs and traces. See fixtures/public/README.md. */
+/** Finds the histories, logs and traces of other projects. docs/contributing.md lists their origins. */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { resolve } from 'node:path';
 import { root } from '../scripts/shell.mjs';
 
-const FOLDERS = [join(root, 'test/fixtures/public'), process.env['FAULTLINE_TEST_DATA'] ?? []].flat();
-
-/** Returns the path of a file or folder, or undefined if this checkout lacks it. */
+/** Returns the path of a file or folder in FAULTLINE_TEST_DATA, or undefined if it is not there. */
 export function publicData(path: string): string | undefined {
-  return FOLDERS.map((folder) => join(folder, path)).find((each) => existsSync(each));
+  const folder = process.env['FAULTLINE_TEST_DATA'];
+  if (!folder) return undefined;
+  const full = resolve(root, folder, path);
+  return existsSync(full) ? full : undefined;
 }

@@ -1,5 +1,5 @@
-// Writes dist/third-party-notices.txt with the licence texts of the bundled packages and sample logs, as those licences
-// require, and embeds those of the player in its script.
+// Writes dist/third-party-notices.txt with the licence texts of the bundled packages, as those licences require,
+// and embeds those of the player in its script.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../shell.mjs';
@@ -11,10 +11,7 @@ const PLAYER_BUNDLES = [PLAYER_SCRIPT, 'dist/player.css', 'dist/player-worker.js
 /** @param {import('esbuild').Metafile[]} metafiles the metafiles of all shipped bundles */
 export function writeThirdPartyNotices(metafiles) {
   const text = noticesOf(metafiles.flatMap(({ outputs }) => Object.values(outputs)));
-  writeFileSync(
-    join(root, 'dist', 'third-party-notices.txt'),
-    `Faultline contains code of these packages.\n\n${text}\n${logNotices()}`,
-  );
+  writeFileSync(join(root, 'dist', 'third-party-notices.txt'), `Faultline contains code of these packages.\n\n${text}`);
 }
 
 /**
@@ -56,15 +53,6 @@ function noticesOf(outputs) {
   }
   const notices = [...folders].map((folder) => notice(join(root, folder))).sort((a, b) => (a.title < b.title ? -1 : 1));
   return notices.map(({ title, licence }) => `${title}\n${'-'.repeat(title.length)}\n${licence}\n`).join('\n');
-}
-
-/** Returns the concatenated READMEs of the folders in media/traces. */
-function logNotices() {
-  const traces = join(root, 'media', 'traces');
-  return readdirSync(traces)
-    .sort()
-    .map((origin) => readFileSync(join(traces, origin, 'README.md'), 'utf8'))
-    .join('\n');
 }
 
 function notice(folder) {

@@ -13,7 +13,12 @@ const RUNS = 7;
 const MAX_STATES = 3_000_000;
 
 export function bench(): Promise<Figure[]> {
-  const etcd = readdirSync(publicData('linearizability/porcupine-etcd')!)
+  const folder = publicData('linearizability/porcupine-etcd');
+  if (folder === undefined) {
+    process.stderr.write('check: skipped, because FAULTLINE_TEST_DATA does not have the histories of Porcupine.\n');
+    return Promise.resolve([]);
+  }
+  const etcd = readdirSync(folder)
     .filter((name) => name.endsWith('.log'))
     .map((name) => read(`porcupine-etcd/${name}`));
   const store = (name: string): History[] => [read(`porcupine-kv/${name}.txt`)];

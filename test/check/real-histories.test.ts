@@ -3,6 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { check } from '../../src/check/check';
+import { historyOf } from '../../src/check/history';
+import { open } from '../formats/drawn';
 import { publicData } from '../public-data';
 import { ednLines, logLines, operations } from './jepsen-lines';
 
@@ -35,7 +37,39 @@ for (const [file, { verdict, specification, initial = null, firstBadIndex }] of 
   });
 }
 
-it('has the histories of both verdicts in every checkout', () => {
-  const verdicts = Object.entries(CASES).flatMap(([file, { verdict }]) => (publicData(file) ? [verdict] : []));
-  expect(new Set(verdicts).size).toBe(2);
+/** A compare-and-set times out. One read then returns its value, so a later read must return it too. */
+const registerLog = (lastRead: number): string =>
+  [
+    '0 :invoke :write 1',
+    '0 :ok :write 1',
+    '1 :invoke :cas [1 2]',
+    '1 :info :cas :timed-out',
+    '2 :invoke :read nil',
+    '2 :ok :read 2',
+    '0 :invoke :read nil',
+    `0 :ok :read ${lastRead}`,
+  ]
+    .map((line) => `INFO  jepsen.util - ${line.replaceAll(' :', '\t:')}\n`)
+    .join('');
+
+/** Two appends overlap, so a later read has both, in either order. */
+const storeHistory = (lastRead: string): string =>
+  [
+    [0, 'invoke', 'append', '"x"'],
+    [1, 'invoke', 'append', '"y"'],
+    [0, 'ok', 'append', '"x"'],
+    [1, 'ok', 'append', '"y"'],
+    [0, 'invoke', 'get', 'nil'],
+    [0, 'ok', 'get', `"${lastRead}"`],
+  ]
+    .map(([process, type, f, value]) => `{:process ${process}, :type :${type}, :f :${f}, :key "k", :value ${value}}\n`)
+    .join('');
+
+it.each([
+  ['cas-register', 'linearizable', null, registerLog(2)],
+  ['cas-register', 'not-linearizable', null, registerLog(1)],
+  ['kv', 'linearizable', '', storeHistory('yx')],
+  ['kv', 'not-linearizable', '', storeHistory('y')],
+] as const)('reads our own history of a %s, which is %s', (specification, verdict, initial, text) => {
+  expect(check(historyOf(open(text).trace), { specification, initial, maxStates: 1000 }).verdict).toBe(verdict);
 });

@@ -66,7 +66,7 @@ test.each(scenarios)('the logical clocks of %s follow from its picture', (_id, f
 });
 
 test('a log with vector clocks keeps its own values', () => {
-  const { text } = bundledFiles('simple-reliable-broadcast.log')[0]!;
+  const { text } = bundledFiles('two-phase-commit.log')[0]!;
   const logged = JSON.parse(text.match(/\{".*?\}/g)!.at(-1)!) as Record<string, number>;
   const { trace } = open(text);
   const { cards } = readPicture({ id: 'log', trace, noted: [] }, 'vector');

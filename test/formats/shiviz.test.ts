@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { publicData } from '../public-data';
@@ -399,15 +399,30 @@ const REAL: readonly (readonly [
     true,
   ],
 ];
-/** Finds a real log among the bundled traces or the public data. */
-function findLog(file: string): URL | string | undefined {
-  const bundled = new URL(`../../media/traces/${file}`, import.meta.url);
-  return existsSync(bundled) ? bundled : publicData(`shiviz/${file}`);
-}
+
+describe.each([
+  ['replication.log', { events: 13, hosts: 4, edges: 6 }],
+  ['two-phase-commit.log', { events: 35, hosts: 5, edges: 14 }],
+])('the sample %s', (name, facts) => {
+  const sample = readFileSync(new URL(`../../media/traces/shiviz/${name}`, import.meta.url), 'utf8');
+  it.each([
+    ['timestamped', '$&'],
+    ['akka', '[INFO] [01/01/2026 00:00:00.$<ms>] [worker-1] [akka://Shop/user/$<host>] $<clock> $<text>'],
+    ['access-log', '192.0.2.1 1/1/2026 10:00:00 AM $<text>\n$<host> $<clock>'],
+    ['event-first', '[2026-01-01 00:00:00,$<ms> shop.Node] $<text>\n$<host> $<clock>'],
+    ['host-first', '$<host> $<clock>\n$<text>'],
+  ])('has the messages of its scenario in the layout %s', (layout, record) => {
+    const text = sample.replace(/^\d{10}(?<ms>\d{3})\d{6} (?<text>.*)\n(?<host>\S+) (?<clock>.*)/gm, record);
+    const reader = read(text);
+    expect(reader.problems).toEqual([]);
+    expect(reader.facts).toMatchObject({ ...facts, layout });
+    checkAgainstClocks(reader, sample, 1);
+  });
+});
 
 describe('real logs', () => {
   for (const [file, options, facts, timed] of REAL) {
-    const url = findLog(file);
+    const url = publicData(`shiviz/${file}`);
     if (url === undefined) continue;
     const title = options.execution === undefined ? file : `${file}, execution ${options.execution}`;
     it(title, { tags: 'slow' }, () => {
@@ -419,7 +434,7 @@ describe('real logs', () => {
     });
   }
   for (const file of ['shiviz/RpcClientServer.json', 'shiviz/motifs.json']) {
-    const url = findLog(file);
+    const url = publicData(`shiviz/${file}`);
     if (url === undefined) continue;
     it(`rejects ${file}, which is not a log`, () => {
       const reader = read(readFileSync(url));

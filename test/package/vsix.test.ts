@@ -90,13 +90,9 @@ test('contains each sample, scenario and pattern file that a guide links to', ()
   expect(linked.filter((path) => !names.some((name) => name === path || name.startsWith(`${path}/`)))).toEqual([]);
 });
 
-test('includes the licence of each third-party log', () => {
+test('states the origin of each sample log', () => {
   const logs = names.filter((name) => name.endsWith('.log'));
   expect(logs.length).toBeGreaterThan(0);
-  const notices = entries
-    .find(({ name }) => name.endsWith('third-party-notices.txt'))!
-    .read()
-    .toString('utf8');
   for (const log of logs) {
     const [folder, name] = [log.slice(0, log.lastIndexOf('/')), log.slice(log.lastIndexOf('/') + 1)];
     const readme = entries
@@ -104,8 +100,6 @@ test('includes the licence of each third-party log', () => {
       .read()
       .toString('utf8');
     expect(readme).toContain(`\`${name}\``);
-    expect(readme).toMatch(/Copyright \(c\)/);
-    expect(notices).toContain(readme);
   }
 });
 

@@ -22,7 +22,7 @@ import { explainAll, recorded, spanFile } from './spans';
 
 const CUSTOMER = 'mysql SELECT * FROM customer WHERE customer_id=?';
 const ITEMS = 'SELECT * FROM items WHERE order_id = ?';
-const JAEGER_UI = publicData('otlp/jaeger-ui/getTrace-response.json')!;
+const JAEGER_UI = publicData('otlp/jaeger-ui/getTrace-response.json');
 
 const about = (ms: number): unknown => expect.closeTo(ms, 0);
 const hotrod = (calls: number, failures: number, service = 'redis') => [
@@ -95,8 +95,9 @@ describe('the findings and the time table', () => {
     expectAnalysis(recorded(name), total, first, ms, findings),
   );
 
-  it('of HotROD with the OpenTelemetry SDK', () =>
-    expectAnalysis(readFileSync(JAEGER_UI), 703, CUSTOMER, 257, hotrod(13, 3, 'redis-manual')));
+  if (JAEGER_UI !== undefined)
+    it('of HotROD with the OpenTelemetry SDK', () =>
+      expectAnalysis(readFileSync(JAEGER_UI), 703, CUSTOMER, 257, hotrod(13, 3, 'redis-manual')));
 });
 
 describe('comparisons', () => {

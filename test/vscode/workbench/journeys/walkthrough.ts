@@ -18,11 +18,11 @@ export async function followWalkthrough(workbench: Workbench): Promise<void> {
 
   await openWalkthrough(workbench);
   await pressButton(page, 'Open your own traces', 'Open Trace or Log…');
-  await page.getByPlaceholder('Select a trace or a log').fill('facebook');
-  await quickPickItem(page, 'shiviz/facebook.log').click();
-  const log = await workbench.webview('.diagram :text("loadBalancer")');
+  await page.getByPlaceholder('Select a trace or a log').fill('replication.log');
+  await quickPickItem(page, 'shiviz/replication.log').click();
+  const log = await workbench.webview('.diagram :text("leader")');
   await expect.poll(() => currentEvent(log)).toMatch(/^#0 of \d\d/);
-  await expect.poll(() => log.locator('.diagram').innerText()).toMatch(/alice[^]*loadBalancer[^]*eastDC/);
+  await expect.poll(() => log.locator('.diagram').innerText()).toMatch(/alice[^]*leader[^]*follower-/);
   expect(await page.locator('.editor-group-container').count()).toBe(1);
   await workbench.screenshot('walkthrough-log');
 }
