@@ -231,6 +231,11 @@ function reportUnknownKey(
   isFirst: boolean,
   report: Report,
 ): string | undefined {
+  const reason = shape.misplaced?.get(key);
+  if (reason !== undefined) {
+    report.error('unknown-key', keySpan, reason);
+    return undefined;
+  }
   const suggestion = nearest(key, absentKeys);
   report.error(
     'unknown-key',

@@ -40,8 +40,17 @@ const pinnedFields = {
   ...eventFields,
   nth: optional(integer(1, 1_000_000_000), 'Which of the events that match, counted from 1.'),
 };
+
+/** Explains the key that “Copy selector” can write, in a selector that does not accept it. */
+export function withoutSent(advice: string): ReadonlyMap<string, string> {
+  return new Map([['sent', `"sent" is allowed only in notes, verdicts, highlights and panels; ${advice}`]]);
+}
+
 /** The kernel evaluates a trigger during the run, and counts only the matching events. */
-export const triggerRule = record('an event selector', pinnedFields, { check: checkEventRule });
+export const triggerRule = record('an event selector', pinnedFields, {
+  check: checkEventRule,
+  misplaced: withoutSent('use "nth", which counts the matching events'),
+});
 export const eventRule = record(
   'an event selector',
   {

@@ -38,7 +38,7 @@ import { checkPhrase, highlight } from './highlight';
 import type { HighlightValue } from './highlight';
 import { labels } from './labels';
 import { panels } from './panels';
-import { checkEventRule, eventFields, eventRule, triggerRule } from './rules';
+import { checkEventRule, eventFields, eventRule, triggerRule, withoutSent } from './rules';
 import {
   boolean,
   args,
@@ -131,6 +131,10 @@ const counted = {
   ...eventFields,
   count: optional(integer(0, 1_000_000_000), 'How many events must match. Default: at least one.'),
 };
+const countedRule = record('an event selector', counted, {
+  check: checkEventRule,
+  misplaced: withoutSent('remove it, because an expectation counts all matching events'),
+});
 
 const specification = choice('specification', SPECIFICATION_IDS);
 
@@ -190,7 +194,7 @@ const expectation = record(
   {
     violated: optional(name('invariant'), 'This invariant is violated at some time.'),
     holds: optional(name('invariant'), 'This invariant is never violated.'),
-    event: optional(record('an event selector', counted, { check: checkEventRule }), 'Events like this happen.'),
+    event: optional(countedRule, 'Events like this happen.'),
     atEnd: optional(atEnd, 'The state of a node at the end of the run.'),
     linearizable: optional(
       specification,

@@ -70,6 +70,8 @@ export interface RecordData {
   readonly atLeastOne?: readonly string[];
   /** Keys of earlier releases, which are accepted and have no effect. */
   readonly ignored?: readonly string[];
+  /** Keys that only a similar record accepts, each with the reason for its error. */
+  readonly misplaced?: ReadonlyMap<string, string>;
   /** Cross-field validation. Fields that failed to parse are absent from `value`. */
   readonly check?: (value: never, context: CheckContext) => void;
 }
@@ -174,6 +176,7 @@ export function record<F extends Fields>(
     readonly exactlyOne?: readonly (keyof F & string)[];
     readonly atLeastOne?: readonly (keyof F & string)[];
     readonly ignored?: readonly string[];
+    readonly misplaced?: ReadonlyMap<string, string>;
     readonly check?: (value: Partial<RecordOf<F>>, context: CheckContext) => void;
   } = {},
 ): Shape<RecordOf<F>> & RecordData {

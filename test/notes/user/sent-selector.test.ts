@@ -58,3 +58,13 @@ test('the selector of each event can be pasted into a note', () => {
   expect(pinNotes(scenario!, trace).notes.map(({ event }) => event)).toEqual(events);
   expect(notes[lateDelivery(trace)]).toContain('{ kind: deliver, type: AppendEntries, from: s1, to: s2, sent: 1 }');
 });
+
+test.each([
+  ['expect: [{ event: { kind: deliver, sent: 1 } }]', 'remove it'],
+  ['faults: [{ crash: { node: s1, after: { kind: deliver, sent: 1 } } }]', 'use "nth"'],
+])('says where "sent" is allowed in %s', (line, advice) => {
+  const { problems } = parseScenario(`${SETUP.split('faults:')[0]}${line}\n`, MODELS);
+  expect(problems.map(({ message, suggestion }) => [message, suggestion])).toEqual([
+    [expect.stringContaining(`only in notes, verdicts, highlights and panels; ${advice}`), undefined],
+  ]);
+});
