@@ -73,6 +73,13 @@ async function writeFiles({ outputFiles, metafile }, options) {
   };
   const eager = chunksFrom(ENTRY_FILE, ['import-statement']);
   const ofCli = chunksFrom(CLI_FILE, ['import-statement', 'dynamic-import']);
+  const ofWeb = chunksFrom(WEB_FILE, ['import-statement', 'dynamic-import']);
+  const ofOthers = new Set(
+    [ENTRY_FILE, WEB_FILE, ...WORKER_FILES].flatMap((entry) => [
+      ...chunksFrom(entry, ['import-statement', 'dynamic-import']),
+    ]),
+  );
+  const isShared = (name) => ofOthers.has(name) && ![WEB_FILE, ...WORKER_FILES].includes(name) && !eager.has(name);
   const methods = new Map();
   for (const { path, text } of outputFiles)
     methods.set(relative(folder, path), await asMethod(relative(folder, path), text, options));
@@ -83,13 +90,13 @@ async function writeFiles({ outputFiles, metafile }, options) {
     join(folder, ENTRY_FILE),
     entryText(ENTRY_FILE, (name) => eager.has(name)),
   );
-  const cli = entryText(CLI_FILE, (name) => name === CLI_FILE || (eager.has(name) && ofCli.has(name)));
+  // The command line has a copy of the chunks that select a command, so that it starts without core.js.
+  const ofCliStart = chunksFrom(CLI_FILE, ['import-statement']);
+  const cli = entryText(CLI_FILE, (name) => ofCliStart.has(name) || (ofCli.has(name) && !isShared(name)));
   await writeFile(join(folder, CLI_FILE), `#!/usr/bin/env node\n${cli}`);
   await chmod(join(folder, CLI_FILE), 0o755);
-  const ofWeb = chunksFrom(WEB_FILE, ['import-statement', 'dynamic-import']);
   const web = chunkTable((name) => name === WEB_FILE || (eager.has(name) && ofWeb.has(name)));
   await writeFile(join(folder, WEB_FILE), `'use strict';\nconst chunks = ${web};${WEB_LOADER}`);
-  const isShared = (name) => ![CLI_FILE, WEB_FILE, ...WORKER_FILES].includes(name) && !eager.has(name);
   const core = `'use strict';\nmodule.exports = ${chunkTable(isShared)};\n`;
   await writeFile(join(folder, LAZY_FILE), core);
   for (const file of WORKER_FILES) {
