@@ -1,4 +1,5 @@
 /** Whether a span failed, its error, and the text of its log lines. */
+import { PLACEHOLDER_NAMES } from '../trace/labels/log-line';
 import { errorLine } from '../trace/span-report/text';
 import type { SpanError } from '../trace/span-report/explanation';
 import type { Plain, PlainObject } from '../trace/trace';
@@ -6,8 +7,6 @@ import { httpCode, httpStatus, rpcStatus, textOf } from './attributes';
 import { CONTENTLESS, GENERIC } from './error-patterns';
 import type { Attributes, Span, SpanNote } from './span';
 
-/** Event names that readers use if the file has none. */
-const PLACEHOLDER_NAMES: ReadonlySet<string> = new Set(['', 'event', 'log']);
 /** The gRPC statuses that the semantic conventions count as an error on both sides of a call. */
 const RPC_ERROR = /^(?:UNKNOWN|DEADLINE_EXCEEDED|UNIMPLEMENTED|INTERNAL|UNAVAILABLE|DATA_LOSS)$/;
 const OK_TAG = /^(?:STATUS_CODE_)?OK$/i;

@@ -117,7 +117,7 @@ describe('a file that is not a scenario', () => {
     expect(await faultline('run', file('READ ME.md', '# A title\n\n- a: b: c\n'))).toEqual({
       status: 2,
       out: '',
-      err: 'faultline: error: READ ME.md is not a scenario (no key `faultline`)\n',
+      err: 'faultline: error: READ ME.md is not a scenario (no key `faultline`); to draw a recording, use `faultline convert`\n',
     });
   });
 });
@@ -385,7 +385,7 @@ describe('run', () => {
       'run cannot write .html; use .svg, .json, .jsonl or .mmd, or `faultline export`',
     ],
     [['explore', 'reply-lost', '--out', 'a.svg'], '--out is for a scenario, not for .svg; use .scenario.yaml'],
-    [['run', 'media'], 'media is a folder without a *.scenario.yaml'],
+    [['run', 'media'], 'media is a folder without a *.scenario.yaml; to draw a recording, use `faultline convert`'],
     [['run', 'reply-lost', '--sed', '3'], 'unknown option --sed (did you mean --seed?)'],
     [['run', 'reply-lost', '-v'], 'unknown option -v'],
     [['run', 'reply-lost', '--seed'], '--seed needs a value: --seed N'],
@@ -772,10 +772,10 @@ describe('top level', () => {
     expect([status, err]).toEqual([0, '']);
   });
 
-  it('converts a third-party log', { tags: 'slow' }, async () => {
+  it('converts a log with vector clocks', { tags: 'slow' }, async () => {
     const { status, out, err } = await faultline(
       'convert',
-      join(root, 'media/traces/shiviz/facebook.log'),
+      join(root, 'media/traces/shiviz/two-phase-commit.log'),
       '--to',
       'jsonl',
     );
@@ -785,8 +785,8 @@ describe('top level', () => {
       .split('\n')
       .map((line) => JSON.parse(line) as { readonly source?: string });
     expect(lines[0]).toMatchObject({ faultline: 1, source: 'shiviz' });
-    expect(lines.length).toBeGreaterThan(47);
-    const again = await faultline('convert', file('facebook.trace.jsonl', out), '--to', 'jsonl');
+    expect(lines.length).toBe(36);
+    const again = await faultline('convert', file('commit.trace.jsonl', out), '--to', 'jsonl');
     expect([again.status, again.out]).toEqual([0, out]);
   });
 });

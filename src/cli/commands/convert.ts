@@ -1,26 +1,36 @@
 /** `faultline convert`: converts a trace from any readable format to any writable format. */
 import { FORMATS, formatById } from '../../formats/formats';
-import type { ReadOptions } from '../../formats/format';
+import type { ReadOptions, WriteOptions } from '../../formats/format';
+import { writeMermaid } from '../../formats/mermaid/write';
+import { recordingStoryOptions } from '../../formats/svg/story';
+import { writeSvg } from '../../formats/svg/write';
+import { diagramOriginOf, isWholeDiagram } from '../../trace/authored-diagram';
+import { explainedOf } from '../../trace/span-report/explained';
+import type { Trace } from '../../trace/trace';
+import { foldedStory } from '../output/folded-story';
 import type { Args } from '../args';
 import type { Command } from '../command';
-import { writeOptionsOf, VIEW_OPTION, VIEW_USAGE } from '../output/write-options';
+import { writeOptionsOf, STORY_OPTION, VIEW_OPTION, VIEW_USAGE } from '../output/write-options';
 import { EXIT, inputError } from '../output/io';
 import { PATTERNS_OPTION } from '../inputs/log-patterns';
 import { FROM_OPTION, readRecording, reportNotes, reportReadProblems } from '../inputs/read-recording';
+import type { Recording } from '../inputs/read-recording';
 
 const WRITABLE = FORMATS.filter(({ write }) => write !== undefined).map(({ id }) => id);
 
 export const convert: Command = {
   name: 'convert',
-  usage: `convert IN… --to ${WRITABLE.join('|')} [--from FORMAT] ${VIEW_USAGE}`,
+  usage: `convert IN… --to ${WRITABLE.join('|')} [--from FORMAT] [--story] ${VIEW_USAGE}`,
   summary: 'Convert a recorded trace to another format.',
   details: [
     'A folder or several files, one log per node, are read as one run.',
     'Problems in a trace are printed to standard error. The rest is converted.',
+    'Without --execution, the sequence diagram of a Mermaid or PlantUML file has all its branches.',
   ],
   options: [
     { name: 'to', value: 'FORMAT', choices: WRITABLE, summary: `The format to print: ${WRITABLE.join(', ')}.` },
     FROM_OPTION,
+    STORY_OPTION,
     VIEW_OPTION,
     {
       name: 'theme',
@@ -64,31 +74,59 @@ export const convert: Command = {
     if (to === undefined) return inputError(io, `--to is missing; valid: ${WRITABLE.join(', ')}`);
     if (args.has('theme') && to !== 'svg') return inputError(io, '--theme goes with --to svg');
     if (args.has('view') && to !== 'svg') return inputError(io, '--view goes with --to svg');
+    if (args.has('story') && to !== 'svg' && to !== 'mermaid')
+      return inputError(io, '--story goes with --to svg or mermaid');
     const execution = args.value('execution');
     if (execution !== undefined && !/^[1-9]\d{0,8}$/.test(execution))
       return inputError(io, `--execution must be a number from 1, not "${execution}"`);
     const recording = await readRecording(args, io, optionsOf(args));
     if (recording === undefined) return EXIT.wrongInput;
-    const { displayPath, format, reader } = recording;
+    const { displayPath, reader } = recording;
     const hasErrors = reportReadProblems(io, recording);
-    const executions = reader.executions?.length ?? 1;
-    const count = format.id === 'shiviz' ? `log has ${executions} executions` : `file has ${executions} traces`;
-    if (executions > 1) reportNotes(io, recording, [`The ${count}; this is number ${execution ?? 1}.`]);
+    reportNotes(io, recording, selectionNotes(recording, execution ?? '1'));
     reportNotes(io, recording);
     if (reader.trace.length > 0 || !hasErrors) {
-      for (const chunk of formatById(to)!.write!(reader.trace, writeOptionsOf(args, io, displayPath)))
-        await io.out(chunk);
+      const options = writeOptionsOf(args, io, displayPath);
+      const chunks = args.has('story')
+        ? writeStory(reader.trace, to, options)
+        : formatById(to)!.write!(reader.trace, options);
+      for (const chunk of chunks) await io.out(chunk);
     }
     return hasErrors ? EXIT.wrongInput : EXIT.ok;
   },
 };
+
+function writeStory(trace: Trace, to: string, options: WriteOptions): Iterable<string> {
+  const story = recordingStoryOptions(trace, to === 'mermaid' ? 'sequence' : options.view);
+  // A span trace folds its own repeated calls, and an author's diagram keeps each line.
+  const hasFolds = explainedOf(trace) === undefined && diagramOriginOf(trace) === undefined;
+  const write = to === 'mermaid' ? writeMermaid : writeSvg;
+  return write(trace, { ...options, ...story, ...(hasFolds && foldedStory(trace)) });
+}
+
+/** Says which part of the file is converted, if the file has several. */
+function selectionNotes({ format, reader }: Recording, execution: string): string[] {
+  if (isWholeDiagram(reader.trace)) {
+    const { length } = diagramOriginOf(reader.trace)!.diagrams;
+    return length > 1 ? [`The file has ${length} diagrams; this is number 1.`] : [];
+  }
+  const executions = reader.executions?.length ?? 1;
+  const count = format.id === 'shiviz' ? `log has ${executions} executions` : `file has ${executions} traces`;
+  return executions > 1 ? [`The ${count}; this is number ${execution}.`] : [];
+}
+
+/** Only a sequence diagram can show branches that exclude each other. */
+function drawsBranches(args: Args): boolean {
+  if (args.value('to') === 'mermaid') return true;
+  return args.has('view') ? args.value('view') === 'sequence' : args.has('story');
+}
 
 function optionsOf(args: Args): ReadOptions {
   const [pattern, delimiter, execution] = [args.value('pattern'), args.value('delimiter'), args.value('execution')];
   return {
     ...(pattern === undefined ? {} : { pattern }),
     ...(delimiter === undefined ? {} : { delimiter }),
-    ...(execution === undefined ? {} : { execution: Number(execution) }),
+    ...(execution === undefined ? { isWhole: drawsBranches(args) } : { execution: Number(execution) }),
     ...(args.value('lanes') === 'services' ? { lanes: 'services' as const } : {}),
     ...(args.value('times') === 'recorded' ? { times: 'recorded' as const } : {}),
   };

@@ -9,9 +9,9 @@ import { pinNote, pinNotes } from '../../notes/user/pins';
 import { pinReaderNotes } from '../../player/workspace/reader-notes';
 import { spreadsOf } from '../../scenario/run/spread';
 import type { Trace } from '../../trace/trace';
-import { stepsOf } from '../../why/steps';
 import { workspaceNotes } from '../files/notes-files';
 import type { NamedScenario } from '../inputs/read-scenarios';
+import { foldedStory } from '../output/folded-story';
 
 export function storySvg({ scenario }: NamedScenario, trace: Trace, options: WriteOptions): Iterable<string> {
   const noted = scenario.notes.map((note) => pinNote(note, trace).event);
@@ -33,22 +33,8 @@ export async function storyMermaid(
     overrides.length > 0
       ? []
       : [...inline, ...pinReaderNotes(await readerNotes(displayPath, path, options), trace, inline)];
-  const steps = stepsOf(
-    trace,
-    notes.map(({ event }) => event),
-  );
-  const numbers = Array.from({ length: steps.count }, (_, k) => k + 1);
-  const folds = numbers.flatMap((step) => {
-    const fold = steps.foldOf(step);
-    return fold === undefined ? [] : [{ ...fold, event: steps.eventOf(step) }];
-  });
-  return writeMermaid(trace, {
-    ...options,
-    story: true,
-    events: numbers.flatMap(steps.eventsOf),
-    folds,
-    notes: plainNotes(notes),
-  });
+  const noted = notes.map(({ event }) => event);
+  return writeMermaid(trace, { ...options, ...foldedStory(trace, noted), notes: plainNotes(notes) });
 }
 
 async function readerNotes(displayPath: string, path: string, { onTruncated }: WriteOptions): Promise<ReaderNote[]> {

@@ -15,7 +15,7 @@ import { eventCaption } from '../../trace/labels/caption';
 import { violationEvents } from '../../why/property';
 import { countText } from '../../base/wording/count';
 import type { Args } from '../args';
-import { writeOptionsOf, VIEW_OPTION, VIEW_USAGE } from '../output/write-options';
+import { writeOptionsOf, STORY_OPTION, VIEW_OPTION, VIEW_USAGE } from '../output/write-options';
 import { codeProblemText } from '../output/code-problems';
 import type { Command } from '../command';
 import { EXIT, formatLines, inputError, printDiagnostic, reportError, reportProblems } from '../output/io';
@@ -54,7 +54,7 @@ export const run: Command = {
       choices: ['light', 'dark'],
       summary: 'For svg: light or dark. By default, the picture matches the viewer’s theme.',
     },
-    { name: 'story', summary: 'For svg and mermaid: draw the story, as the editor shows it, instead of every event.' },
+    STORY_OPTION,
     VIEW_OPTION,
     { name: 'runs', value: 'N', summary: 'Run N times and print statistics (summary or json).' },
   ],

@@ -13,7 +13,7 @@ import { pathFromWorkingDirectory, scenarioFileAccess } from '../files/files-aro
 import { readText } from './input';
 import { reportError, reportProblems } from '../output/io';
 import type { Io } from '../output/io';
-import { findScenario } from './scenario-beside';
+import { CONVERT_HINT, findScenario } from './scenario-beside';
 
 /** The options of every command that runs a scenario. */
 export const SCENARIO_OPTIONS: readonly Option[] = [
@@ -21,6 +21,8 @@ export const SCENARIO_OPTIONS: readonly Option[] = [
   { name: 'set', value: 'NAME=VALUE', repeatable: true, summary: 'Set a parameter of the scenario. Can be repeated.' },
 ];
 export const SCENARIO_USAGE = '[--seed N] [--set NAME=VALUE]…';
+
+const RECORDING_FILE = /\.(?:jsonl|ndjson|log|shiviz|har|edn|pb|gz|zst|mmd|puml)$/i;
 
 export interface NamedScenario {
   /** File name used in messages. */
@@ -80,13 +82,15 @@ function readFile(name: string, io: Io): Omit<NamedScenario, 'overrides'> | unde
     reportError(io, input.message, input.suggestion);
     return undefined;
   }
-  if (/\.(jsonl|log)$/.test(input.path)) {
+  if (RECORDING_FILE.test(input.path)) {
     reportError(io, `${input.displayPath} is a trace, not a scenario; use \`faultline convert\``);
     return undefined;
   }
+  const isYaml = /\.ya?ml$/i.test(input.path);
+  const hint = isYaml ? '' : CONVERT_HINT;
   const reject = (line: number, column: number, code: string, message: string): undefined => {
     reportProblems(io, input.displayPath, [
-      { severity: 'error', line, column, endLine: line, endColumn: column, code, message },
+      { severity: 'error', line, column, endLine: line, endColumn: column, code, message: message + hint },
     ]);
   };
   // A UTF-16 code unit takes at most three bytes in UTF-8.
@@ -95,8 +99,8 @@ function readFile(name: string, io: Io): Omit<NamedScenario, 'overrides'> | unde
   const text = readText(input.path);
   if (typeof text !== 'string')
     return reject(text.line, text.column, 'encoding', 'the file is not text in UTF-8; save it in that encoding');
-  if (!/\.ya?ml$/i.test(input.path) && !/^\W*faultline["']?\s*:\s*["']?\d/m.test(text)) {
-    reportError(io, `${input.displayPath} is not a scenario (no key \`faultline\`)`);
+  if (!isYaml && !/^\W*faultline["']?\s*:\s*["']?\d/m.test(text)) {
+    reportError(io, `${input.displayPath} is not a scenario (no key \`faultline\`)${hint}`);
     return undefined;
   }
   const { scenario, problems } = parseScenario(text, MODELS, scenarioFileAccess(input));

@@ -13,6 +13,8 @@ import { joinPath } from '../files/paths';
 
 const SUFFIX = '.scenario.yaml';
 const MAX_NAMED_SCENARIOS = 5;
+/** Ends the error about an input that may be a recording. */
+export const CONVERT_HINT = '; to draw a recording, use `faultline convert`';
 
 /** Like `findInput`, but `orders` and `orders/orders.ts` also resolve to `orders/orders.scenario.yaml`. */
 export function findScenario(name: string): InputLookup {
@@ -46,7 +48,8 @@ function scenarioInFolder(folder: string): InputLookup {
   const main = all.filter((path) => namesOfCode.includes(basename(path)));
   const candidates = main.length > 0 ? main : all;
   if (candidates.length === 1) return findInput(candidates[0]!);
-  return { message: `${folder} is a folder${all.length === 0 ? ` without a *${SUFFIX}` : choiceText(candidates)}` };
+  if (all.length === 0) return { message: `${folder} is a folder without a *${SUFFIX}${CONVERT_HINT}` };
+  return { message: `${folder} is a folder${choiceText(candidates)}` };
 }
 
 function scenarioNameOf(code: string): string {

@@ -13,6 +13,11 @@ export const VIEW_OPTION = {
   summary: 'For svg: the space-time diagram (default), or the sequence diagram.',
 };
 
+export const STORY_OPTION = {
+  name: 'story',
+  summary: 'For svg and mermaid: draw the story, as the editor shows it, instead of every event.',
+};
+
 function themeOf(args: Args): Pick<WriteOptions, 'theme'> {
   const theme = args.value('theme');
   return theme === 'light' || theme === 'dark' ? { theme } : {};

@@ -5,6 +5,7 @@
 import type { Plain, PlainObject } from '../../base/plain';
 import type { Cut, EventDetail, EventDetails, EventKind, LoseReason } from '../../kernel/event';
 import { formatTime } from '../../base/wording/time';
+import { logLineText } from './log-line';
 import { displayedBody } from './displayed-body';
 import { oneLine, plainText } from '../../base/wording/text';
 import type { Trace } from '../trace';
@@ -155,8 +156,8 @@ function transcriptLine(
 }
 
 /** Returns the text of a note. A slowdown is described from the kernel's facts instead. */
-export function noteText({ text, facts }: EventDetails['note']): string {
-  if (facts?.slow === undefined) return text;
+export function noteText({ text, facts, log }: EventDetails['note']): string {
+  if (facts?.slow === undefined) return logLineText(text, log);
   return facts.slow > 1 ? `is ${facts.slow} times as slow` : 'is no longer slow';
 }
 

@@ -1,0 +1,17 @@
+/** The displayed text of a span's log line. The event keeps its recorded name, because readers' notes refer to it. */
+import type { PlainObject } from '../trace';
+
+/** Event names that readers use if the file has none. */
+export const PLACEHOLDER_NAMES: ReadonlySet<string> = new Set(['', 'event', 'log']);
+const MESSAGE_FIELD = /^(?:msg|body|(?:error|exception)(?:\.(?:message|object))?|debug|info|warn(?:ing)?|fatal)$/i;
+const MAX_FIELDS = 2;
+
+/** A line without a name shows the field that has its message, or else its first fields. */
+export function logLineText(name: string, fields: PlainObject | undefined): string {
+  if (fields === undefined || !PLACEHOLDER_NAMES.has(name)) return name;
+  const entries = Object.entries(fields).filter(([, value]) => value !== name);
+  const message = entries.find(([key, value]) => MESSAGE_FIELD.test(key) && typeof value === 'string');
+  const shown = message === undefined ? entries.slice(0, MAX_FIELDS) : [message];
+  const texts = shown.map(([key, value]) => `${key}: ${typeof value === 'string' ? value : JSON.stringify(value)}`);
+  return texts.join(', ') || name;
+}
