@@ -171,6 +171,21 @@ test.each([
   expect(namesWith('.svg')).toHaveLength(1);
 });
 
+test('a refresh asks before it copies a scenario that has become private', { tags: 'slow' }, async () => {
+  const scenario = (verdict: string): string => `faultline: 1\nextend: reply-lost\nverdict: { text: ${verdict} }\n`;
+  await openLesson({ ...IGNORING, 'ddia.md': NOTES, 'mine.scenario.yaml': scenario('Public') });
+  await settled(window.execute('vscode.open', uriOf('mine.scenario.yaml')));
+  await run('insertRun');
+  await move('mine.scenario.yaml', 'private/mine.scenario.yaml');
+  await settled(window.disk.write(uriOf('private/mine.scenario.yaml'), scenario('Secret')));
+  const { uri } = await openText('ddia.md');
+  for (const confirms of [false, true]) {
+    window.confirms = confirms;
+    expect(await run('refreshDiagrams', uri)).toBe(Number(confirms));
+    for (const name of ['ddia.md', ...namesWith('.svg')]) expect(textOf(name).includes('Secret')).toBe(confirms);
+  }
+});
+
 describe('Undo of an insertion', { tags: 'slow' }, () => {
   const { Undo, Redo } = TextDocumentChangeReason;
   const setText = async (text: string, reason?: number): Promise<void> =>
@@ -186,6 +201,17 @@ describe('Undo of an insertion', { tags: 'slow' }, () => {
     expect(stored(PICTURE)).toBe(svg);
     await setText(NOTES, Undo);
     expect([namesWith('.svg'), window.questions]).toEqual([[], []]);
+  });
+
+  test('keeps a picture while the saved file links it', async () => {
+    await openLesson({ 'ddia.md': NOTES });
+    await run('insertRun');
+    const document = await openText('ddia.md');
+    await settled(document.save());
+    await setText(NOTES, Undo);
+    expect(namesWith('.svg')).toEqual([PICTURE]);
+    await settled(document.save());
+    expect(namesWith('.svg')).toEqual([]);
   });
 
   test.each(['older', 'edited', 'linked elsewhere', 'cut'])('keeps a picture that is %s', async (kind) => {

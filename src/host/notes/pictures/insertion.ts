@@ -21,7 +21,7 @@ import { captionAndRule, ownRemarks } from './inserted-text';
 import { updateCaptions } from './picture-caption';
 import { linkedPicturesOf, newPicturePath, replacementNotices, writePicture } from './picture-file';
 import { deleteOnUndo, keepIfShared } from './picture-undo';
-import { confirmPrivateScenario } from './scenario-consent';
+import { requestPermit } from './scenario-consent';
 import type { StudyPlace } from './study-place';
 import { confirmedRemarks, rememberRemarks } from './remark-consent';
 import type { DiagramView } from '../../../base/diagram-view';
@@ -56,8 +56,8 @@ export async function insertScenario(host: Host, insertion: Insertion): Promise<
   const present = earlier.map(({ line }) => insertedTextAt(document.getText(), line)).join('\n');
   const path = linked?.path ?? (await newPicturePath(scenario, document.uri, view));
   const picture = linkedFile(path, document.uri)!;
-  const targets = document.isUntitled ? [picture] : [document.uri, picture];
-  if (!(await confirmPrivateScenario(host, scenario, targets))) return undefined;
+  const permit = await requestPermit(host, 'Insert', scenario, picture, document);
+  if (permit === undefined) return undefined;
 
   const own = await ownRemarks([scenario, ...equalVariants], story);
   const paths = links.map((link) => link.path);
@@ -75,7 +75,7 @@ export async function insertScenario(host: Host, insertion: Insertion): Promise<
   const obstacle = await encodingObstacle(document, verbatimTextOf(quotes.join('\n\n')));
   if (obstacle !== undefined) throw new Error(obstacle);
 
-  const written = await writePicture(picture, scenario, story.svg, view);
+  const written = await writePicture(permit, story.svg, view);
   keepIfShared(picture, document);
   await updateCaptions(document, path, written, caption);
   for (const notice of replacementNotices([written])) void window.showInformationMessage(notice);

@@ -19,6 +19,7 @@ import { isSameUri } from '../../uris';
 import { isSameText, writeVerified } from '../../write-file';
 import type { DiagramView } from '../../../base/diagram-view';
 import { fileSuffixOf } from '../../../base/diagram-view';
+import type { PicturePermit } from './scenario-consent';
 
 export interface StoredPicture {
   readonly uri: Uri;
@@ -81,8 +82,7 @@ export async function newPicturePath(scenario: Uri, document: Uri, view: Diagram
 
 /** An unchanged picture is not written, so it keeps the line endings of its checkout. */
 export async function writePicture(
-  target: Uri,
-  scenario: Uri,
+  { picture: target, scenario }: PicturePermit,
   drawing: string,
   view: DiagramView,
 ): Promise<WrittenPicture> {

@@ -38,6 +38,9 @@ export function deleteOnUndo(host: Host, { picture, svg, document, textBefore }:
       isUndone = !isUndone;
       pending = pending.then(isUndone ? remove : restore).catch(host.onError);
     }),
+    workspace.onDidSaveTextDocument((saved) => {
+      if (saved === document && isUndone) pending = pending.then(remove).catch(host.onError);
+    }),
     workspace.onDidCloseTextDocument((closed) => closed === document && stopTracking(picture)),
   );
   tracked.set(picture.toString(), { document, subscription });
@@ -46,9 +49,14 @@ export function deleteOnUndo(host: Host, { picture, svg, document, textBefore }:
     const isUnchanged = (await exists(picture)) && (await readText(picture)) === svg;
     // The documents of an output channel or of a Git revision can also have the name.
     const editable = workspace.textDocuments.filter((each) => each.isUntitled || each.uri.scheme === picture.scheme);
-    if (!isUnchanged || editable.some(hasLink)) return;
+    if (!isUnchanged || editable.some(hasLink) || (await isLinkedOnDisk())) return;
     await workspace.fs.delete(picture);
     isDeleted = true;
+  }
+
+  /** The user can still discard the undo, so a saved link keeps its picture until the next save. */
+  async function isLinkedOnDisk(): Promise<boolean> {
+    return !document.isUntitled && (await exists(document.uri)) && (await readText(document.uri)).includes(name);
   }
 
   async function restore(): Promise<void> {

@@ -11,6 +11,7 @@ import { captionAndRule } from './inserted-text';
 import { updateCaptions } from './picture-caption';
 import { readPicture, replacementNotices, writePicture } from './picture-file';
 import type { WrittenPicture } from './picture-file';
+import { requestPermit } from './scenario-consent';
 
 /** Redraws the inserted diagrams of a file or of the active editor, and resolves to their number. */
 export async function refreshDiagrams(host: Host, file: Uri | undefined): Promise<number> {
@@ -41,8 +42,10 @@ export async function refreshDiagrams(host: Host, file: Uri | undefined): Promis
 
 async function refreshPicture(host: Host, path: string, document: TextDocument): Promise<WrittenPicture> {
   const { uri, scenario, view } = await readPicture(path, document.uri);
+  const permit = await requestPermit(host, 'Refresh', scenario, uri, document);
+  if (permit === undefined) throw new Error('its scenario is private');
   const story = await drawStory(scenario, host, view);
-  const written = await writePicture(uri, scenario, story.svg, view);
+  const written = await writePicture(permit, story.svg, view);
   await updateCaptions(document, path, written, (await captionAndRule(scenario, story, document)).caption);
   return written;
 }
