@@ -34,8 +34,12 @@ function heading(title: string, level: number): string {
 
 function tableMarkdown({ head, rows, source }: SummaryTable): string {
   const body = rows.map((row) => row.map(cellMarkdown)).map(([header, ...cells]) => [header || '*or*', ...cells]);
-  const lines = [head.map(cellMarkdown), head.map(() => '---'), ...body].map((cells) => `| ${cells.join(' | ')} |`);
+  const lines = [head.map(cellMarkdown), head.map(() => '---'), ...body].map(rowMarkdown);
   return lines.join('\n') + (source === undefined ? '' : `\n\nSources: ${source}`);
+}
+
+function rowMarkdown(cells: readonly string[]): string {
+  return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
 }
 
 function cellMarkdown({ name, text, result }: SummaryCell): string {

@@ -6,6 +6,8 @@ import { parseInline, parseMarkdown } from '../markdown/markdown';
 import { withBlankFrontMatter } from '../matching/study-blocks';
 import { markersOf } from '../matching/study-lines';
 import { picturePath } from './picture-path';
+import { pointAfter, undividedBlockAt } from '../markdown/containers';
+import type { InsertionPoint } from '../markdown/containers';
 
 /** A zero-based line, and columns in it. `end` is exclusive. */
 interface Span {
@@ -25,31 +27,30 @@ export interface ImageLink extends Span {
 }
 
 const LINE_BREAK = /\r\n|[\r\n]/;
-const LIST_MARKERS = /^\s*(?:(?:[-+*]|\d{1,9}[.)]) +)+/;
+/** A blank line after such a line would end its list item. */
+const EMPTY_ITEM = /^\s*(?:(?:[-+*]|\d{1,9}[.)])(?:\s+|$))+$/;
 const IMAGE_LINK = /!\[(?:\\.|[^\\[\]])*\]\((?:[^()]|\([^()]*\))*\)/g;
-/** The blocks that a picture must not split. */
-const UNDIVIDED = /^(?:(?:paragraph|heading|table|blockquote)_open|fence|code_block|html_block)$/;
 
 /** `text` starts with the result of `pictureMarkdown`. It goes after the diagrams that the line already has. */
 export function insertionBelow(markdown: string, cursorLine: number, text: string): PictureEdit {
   const lines = markdown.split(LINE_BREAK);
-  const { line, indent } = insertionPoint(markdown, Math.max(0, Math.min(cursorLine, lines.length - 1)));
+  const point = insertionPoint(markdown, Math.max(0, Math.min(cursorLine, lines.length - 1)));
   // A cursor in a blank line selects that exact place.
-  const last = isBlank(lines[line]) ? line : endWithDiagrams(parseMarkdown(markdown), lines, line + 1, indent) - 1;
-  return blocksAfter(lines, last, indent, text);
+  const last = isBlank(lines[point.line]) ? point : afterDiagrams(parseMarkdown(markdown), lines, point);
+  return insertionAt(markdown, last, text);
 }
 
-/** Adds top-level blocks after the text that precedes a line, or else at the end. */
-export function insertionBefore(markdown: string, line: number | undefined, text: string): PictureEdit {
+export function insertionAt(markdown: string, { line, indent, closer }: InsertionPoint, blocks: string): PictureEdit {
   const lines = markdown.split(LINE_BREAK);
-  const last = lines.slice(0, line).findLastIndex((each) => !isBlank(each));
-  return blocksAfter(lines, Math.max(0, last), '', text);
+  const end = lines[line]!.length;
+  const before = closer === undefined ? separatorAfter(lines, line) : `\n${indent}${closer}\n\n`;
+  const after = isBlank(lines[line + 1]) ? '' : '\n';
+  return { line, start: end, endLine: line, end, text: before + blocks.replace(/^(?=.)/gm, indent) + after };
 }
 
 /** Adds blocks after the caption and the quotes of the picture in a line. */
 export function additionTo(markdown: string, pictureLine: number, text: string): PictureEdit {
-  const { line, indent } = insertionPoint(markdown, pictureLine);
-  return blocksAfter(markdown.split(LINE_BREAK), line, indent, text);
+  return insertionAt(markdown, insertionPoint(markdown, pictureLine), text);
 }
 
 /** Returns the source from the picture in a line up to the next image or heading. */
@@ -68,15 +69,9 @@ export function replacementOf(markdown: string, { line, start, end }: ImageLink,
   const isAlone = markersOf(source).length === start && isBlank(source.slice(end)) && !/^\s*>/.test(source);
   const added = isAlone && point.line === line ? blocks : blocks.filter((block) => block.startsWith('>'));
   if (added.length === 0) return { line, start, endLine: line, end, text: image };
-  const below = blocksAfter(lines, point.line, point.indent, added.join('\n\n'));
+  const below = insertionAt(markdown, point, added.join('\n\n'));
   const between = [source.slice(end), ...lines.slice(line + 1, point.line + 1)].join('\n');
   return { ...below, line, start, text: image + between + below.text };
-}
-
-function blocksAfter(lines: readonly string[], line: number, indent: string, blocks: string): PictureEdit {
-  const end = lines[line]!.length;
-  const text = `${separatorAfter(lines, line)}${blocks.replace(/^(?=.)/gm, indent)}${isBlank(lines[line + 1]) ? '' : '\n'}`;
-  return { line, start: end, endLine: line, end, text };
 }
 
 /** Returns the image links that are outside code and comments. */
@@ -90,40 +85,31 @@ export function imageLinksIn(markdown: string): ImageLink[] {
   });
 }
 
-/**
- * Returns where a picture for a line goes: after the last line of its block, and after its caption and quotes. In a
- * list item it is indented, so that the list continues after it.
- */
-export function insertionPoint(markdown: string, line: number): { readonly line: number; readonly indent: string } {
+/** Returns where a picture for a line goes: after its block, and after the caption and the quotes of that block. */
+export function insertionPoint(markdown: string, line: number): InsertionPoint {
   const lines = markdown.split(LINE_BREAK);
   const body = withBlankFrontMatter(lines.join('\n'));
   const lastOfFrontMatter = body.split('\n').findLastIndex((text, k) => text !== lines[k]);
   if (line <= lastOfFrontMatter) return { line: lastOfFrontMatter, indent: '' };
   const tokens = parseMarkdown(body);
-  const enclosing = tokens.filter(({ map }) => map !== null && map[0] <= line && line < map[1]);
-  const block = enclosing.find(({ type }) => UNDIVIDED.test(type));
-  const item = enclosing.findLast(({ type, level }) => type === 'list_item_open' && level < (block?.level ?? Infinity));
-  const itemLine = item?.map ? lines[item.map[0]]!.replaceAll('\t', '    ') : '';
-  const end = endWithTexts(tokens, block?.map?.[1] ?? line + 1);
-  return { line: end - 1, indent: ' '.repeat(LIST_MARKERS.exec(itemLine)?.[0].length ?? 0) };
+  const own = isBlank(lines[line]) && EMPTY_ITEM.test(lines[line - 1] ?? '') ? line - 1 : line;
+  return afterTexts(tokens, lines, undividedBlockAt(tokens, own) ?? own);
 }
 
-/** Extends the exclusive last line of a block over its caption and its inserted quotes. */
-function endWithTexts(tokens: readonly Token[], end: number): number {
-  const next = blockFrom(tokens, end);
+function afterTexts(tokens: readonly Token[], lines: readonly string[], block: Token | number): InsertionPoint {
+  const next = blockFrom(tokens, typeof block === 'number' ? block + 1 : block.map![1]);
   const isAttached = captionStartAt(tokens, next + 1) === 0 || isInsertedQuoteAt(tokens, next);
-  return isAttached ? endWithTexts(tokens, tokens[next]!.map![1]) : end;
+  return isAttached ? afterTexts(tokens, lines, tokens[next]!) : pointAfter(tokens, lines, block);
 }
 
-/** Extends the exclusive last line of a block over the inserted diagrams that follow it in the same list item. */
-function endWithDiagrams(tokens: readonly Token[], lines: readonly string[], end: number, indent: string): number {
-  const next = blockFrom(tokens, end);
-  if (tokens[next]?.type !== 'paragraph_open') return end;
-  const [line, paragraphEnd] = tokens[next].map!;
+/** Moves a point past the inserted diagrams that follow it in the same list item. */
+function afterDiagrams(tokens: readonly Token[], lines: readonly string[], point: InsertionPoint): InsertionPoint {
+  const next = blockFrom(tokens, point.line + 1);
+  if (tokens[next]?.type !== 'paragraph_open') return point;
   const [image, ...others] = tokens[next + 1]!.children ?? [];
   const isDiagram = others.length === 0 && picturePath(srcOf(image)) !== undefined;
-  if (!isDiagram || !lines[line]!.startsWith(`${indent}![`)) return end;
-  return endWithDiagrams(tokens, lines, endWithTexts(tokens, paragraphEnd), indent);
+  if (!isDiagram || !lines[tokens[next].map![0]]!.startsWith(`${point.indent}![`)) return point;
+  return afterDiagrams(tokens, lines, afterTexts(tokens, lines, tokens[next]));
 }
 
 function blockFrom(tokens: readonly Token[], line: number): number {
@@ -138,7 +124,7 @@ function imageLinksOfLine(text: string, line: number): ImageLink[] {
 
 /** Returns the line breaks that start a new paragraph at the end of a line. */
 function separatorAfter(lines: readonly string[], line: number): string {
-  if (!isBlank(lines[line])) return '\n\n';
+  if (!isBlank(lines[line])) return EMPTY_ITEM.test(lines[line]!) ? '\n' : '\n\n';
   return lines[line] === '' && isBlank(lines[line - 1] ?? '') ? '' : '\n';
 }
 

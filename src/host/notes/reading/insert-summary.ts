@@ -6,7 +6,7 @@ import { errorMessage } from '../../../base/problem';
 import { summaryMarkdown, summaryTitle } from '../../../notes/course/summary-markdown';
 import { outlineOf } from '../../../notes/markdown/headings';
 import { summaryPlace } from '../../../notes/matching/summary-place';
-import { insertionBefore } from '../../../notes/user/picture-edit';
+import { insertionAt } from '../../../notes/user/picture-edit';
 import { encodableMarkdown, encodingObstacle } from '../../documents/encoding-guard';
 import { studyPath } from '../../documents/study-files';
 import type { Host } from '../../host';
@@ -40,8 +40,8 @@ function existingHeading(document: TextDocument, chapter: string): Range | undef
 async function insert(document: TextDocument, chapter: string): Promise<Range> {
   const obstacle = await encodingObstacle(document);
   if (obstacle !== undefined) throw new Error(obstacle);
-  const { before, level } = summaryPlace(document.getText(), studyPath(document), chapter, bookEdition());
+  const { point, level } = summaryPlace(document.getText(), studyPath(document), chapter, bookEdition());
   const text = await encodableMarkdown(document, summaryMarkdown(chapter, bookEdition(), level));
-  const { start } = await apply(document, insertionBefore(document.getText(), before, text));
+  const { start } = await apply(document, insertionAt(document.getText(), point, text));
   return document.lineAt(start.line).range;
 }
