@@ -69,14 +69,26 @@ describe('the critical path', () => {
 
   it('allows an overlap of 1 ms or 1% of the parent, whichever is less', () => {
     const overlap = (total: number, by: number): string =>
-      pathOf(span('r', 0, total), span('r/a', 0, 5 + by), span('r/b', 5, total));
+      pathOf(span('r', 0, total), span('r/a', 4.5, 5 + by), span('r/b', 5, total));
     expect([overlap(1000, 1), overlap(1000, 1.01), overlap(10, 0.1), overlap(10, 0.11)]).toEqual([
-      'a 5, b 995',
+      'r 4.5, a 0.5, b 995',
       'r 5, b 995',
-      'a 5, b 5',
+      'r 4.5, a 0.5, b 5',
       'r 5, b 5',
     ]);
   });
+
+  it('keeps a long child that slightly overlaps the next ones', () => {
+    const streamed = [span('r', 0, 1100), span('r/model', 0, 1000)];
+    expect(pathOf(...streamed, span('r/tool', 990, 1100))).toBe('model 990, tool 110');
+    expect(pathOf(...streamed, span('r/a', 900, 980), span('r/b', 990, 1100))).toBe('model 900, a 80, r 10, b 110');
+    expect(pathOf(...streamed, span('r/a', 980, 995), span('r/b', 990, 1100))).toBe('model 990, b 110');
+  });
+
+  it('prefers the child that ends in time to one that overlaps', () =>
+    expect(pathOf(span('r', 0, 200), span('r/a', 0, 100), span('r/other', 0, 103), span('r/b', 100, 200))).toBe(
+      'a 100, b 100',
+    ));
 
   it('uses corrected clocks', () =>
     expect(

@@ -85,7 +85,7 @@ describe('the findings and the time table', () => {
       'checkout-refused.otlp.jsonl',
       450,
       'storefront request handler - /checkout',
-      333,
+      315,
       [
         { kind: 'failure', service: 'storefront', name: 'POST /label', count: 3, type: 'ECONNREFUSED', fatal: true },
         { kind: 'retry', count: 3, ms: 314, ok: false },

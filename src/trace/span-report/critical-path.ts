@@ -1,6 +1,7 @@
 /**
  * Computes a critical path by walking back from the end of a span. In each span the walk enters the child that ends
- * last, and continues from that child's start. Time between children is the span's own.
+ * last, and continues from that child's start. Time between children is the span's own, unless a child that slightly
+ * overlaps the next one covers it, as when a tool starts before the end of a streamed response.
  */
 import { SLICE, inRanges } from '../../base/job';
 import type { CriticalPath } from './explanation';
@@ -10,6 +11,8 @@ import type { Tree } from './tree';
 /** A child may overlap the next one by this share of their parent, up to `MAX_OVERLAP_US`. */
 const MAX_OVERLAP_SHARE = 0.01;
 const MAX_OVERLAP_US = 1000;
+/** A longer overlap is allowed up to this share of the time that would otherwise count as the parent's own. */
+const MAX_OVERLAP_PER_GAP = 0.2;
 
 export interface PathInput {
   readonly tree: Tree;
@@ -34,6 +37,8 @@ export function* criticalPathOf(
   const children = yield* childrenByEnd(tree, start, end);
   /** For each span that the walk has entered: its interval clipped to its parent, and its last visited child. */
   const [from, to, position] = [new Float64Array(length), new Float64Array(length), firstChild.slice(1)];
+  /** For each span: the best candidate for a gap among the children that were skipped for their overlap, or -1. */
+  const overlapping = new Int32Array(length).fill(-1);
   // Each span on the path adds at most one segment of its own, one of its parent, and one wait.
   const capacity = (ownEnd === end ? 2 : 3) * length;
   const path = {
@@ -62,26 +67,49 @@ export function* criticalPathOf(
       addSegment(next, Math.max(time, ownEnd[current]!), waitFor(next));
     addSegment(current, time, 0);
   };
-  const step = (): void => {
-    if (position[current] === firstChild[current]) {
-      walkBackTo(from[current]!);
-      next = current;
-      current = current === top ? -1 : parent[current]!;
-      return;
-    }
-    const child = children[--position[current]!]!;
-    if (!enters(child)) return;
-    const childFrom = Math.max(start[child]!, from[current]!);
-    const childTo = Math.min(end[child]!, to[current]!);
-    const allowance = Math.min(MAX_OVERLAP_US, (to[current]! - from[current]!) * MAX_OVERLAP_SHARE);
-    if (childTo > cursor + allowance || childFrom >= Math.min(childTo, cursor)) return;
-    walkBackTo(childTo);
-    from[child] = childFrom;
+  const clippedStart = (child: number): number => Math.max(start[child]!, from[current]!);
+  const clippedEnd = (child: number): number => Math.min(end[child]!, to[current]!);
+  /** Returns by how much a child's overlap exceeds the limit, for the gap from `gapStart` to the cursor. */
+  const excessOverlap = (child: number, gapStart = -Infinity): number => {
+    const coveredUs = cursor - Math.max(gapStart, clippedStart(child));
+    return clippedEnd(child) - cursor - coveredUs * MAX_OVERLAP_PER_GAP;
+  };
+  const enter = (child: number): void => {
+    walkBackTo(clippedEnd(child));
+    from[child] = clippedStart(child);
     to[child] = cursor;
     current = child;
   };
-  // The walk takes one step into each span, and one out of it.
-  yield* inRanges(2 * length, (firstStep, lastStep) => {
+  /** Enters the skipped child if it covers the gap, and returns whether it did. */
+  const coverGap = (gapStart: number): boolean => {
+    const child = overlapping[current]!;
+    if (child < 0 || excessOverlap(child, gapStart) > 0) return false;
+    overlapping[current] = -1;
+    enter(child);
+    return true;
+  };
+  const leave = (): void => {
+    walkBackTo(from[current]!);
+    next = current;
+    current = current === top ? -1 : parent[current]!;
+  };
+  const step = (): void => {
+    if (position[current] === firstChild[current]) {
+      if (!coverGap(from[current]!)) leave();
+      return;
+    }
+    const child = children[position[current]! - 1]!;
+    const isCandidate = enters(child) && clippedStart(child) < Math.min(clippedEnd(child), cursor);
+    if (isCandidate && coverGap(clippedEnd(child))) return;
+    position[current]!--;
+    if (!isCandidate) return;
+    const allowance = Math.min(MAX_OVERLAP_US, (to[current]! - from[current]!) * MAX_OVERLAP_SHARE);
+    const best = overlapping[current]!;
+    if (clippedEnd(child) <= cursor + allowance) enter(child);
+    else if (best < 0 || excessOverlap(child) < excessOverlap(best)) overlapping[current] = child;
+  };
+  // The walk takes at most three steps for each span: past it, into it, and out of it.
+  yield* inRanges(3 * length, (firstStep, lastStep) => {
     for (let n = firstStep; n < lastStep && current >= 0; n++) step();
   });
   return pathFrom({ length: capacity, ...path }, first);
