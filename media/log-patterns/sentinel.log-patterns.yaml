@@ -121,10 +121,11 @@ rules:
     leader: { node: '$host:$port', former: true }
     cluster: { node: '$host:$port', name: $name }
     examples: ['# +monitor master cache 127.0.0.1 23001 quorum 2']
-  - match: '\+sdown master \S+ (?<host>\S+) (?<port>\d+)'
+  - match: '\+sdown master (?<name>\S+) (?<host>\S+) (?<port>\d+)'
     kind: sentinel
     suspects: '$host:$port'
     leader: { node: '$host:$port', former: true }
+    cluster: { node: '$host:$port', name: $name }
     note: suspects the master
     examples: ['# +sdown master cache 127.0.0.1 23001']
   - match: '-role-change master \S+ (?<host>\S+) (?<port>\d+) new reported role is slave'
@@ -135,13 +136,18 @@ rules:
     kind: sentinel
     suspects: '$host:$port'
     examples: ['# +sdown sentinel 1d0c86421afa6d1ffa05084cb039fe41be519cb4 127.0.0.1 24311 @ cache 127.0.0.1 24300']
-  - match: '-sdown (master|sentinel) \S+ (?<host>\S+) (?<port>\d+)'
+  - match: '-sdown sentinel \S+ (?<host>\S+) (?<port>\d+)'
+    reaches: '$host:$port'
+    examples: ['# -sdown sentinel 1d0c86421afa6d1ffa05084cb039fe41be519cb4 127.0.0.1 24311 @ cache 127.0.0.1 24300']
+  - match: '-sdown master (?<name>\S+) (?<host>\S+) (?<port>\d+)'
+    cluster: { node: '$host:$port', name: $name }
     reaches: '$host:$port'
     examples: ['# -sdown master cache 127.0.0.1 23001']
   - match: '\+tilt #tilt mode entered'
     note: suspends failovers (TILT)
     examples: ['# +tilt #tilt mode entered']
-  - match: '\+odown master .* #quorum (?<count>\d+)'
+  - match: '\+odown master (?<name>\S+) (?<host>\S+) (?<port>\d+) #quorum (?<count>\d+)'
+    cluster: { node: '$host:$port', name: $name }
     note: '$count agree: master is down'
     examples: ['# +odown master cache 127.0.0.1 23001 #quorum 2/2']
   - match: '\+new-epoch (?<epoch>\d+)'
@@ -168,6 +174,11 @@ rules:
   - match: '\+failover-state-send-slaveof-noone slave \S+ (?<host>\S+) (?<port>\d+)'
     send: { to: '$host:$port', type: REPLICAOF NO ONE }
     examples: ['* +failover-state-send-slaveof-noone slave 127.0.0.1:23003 127.0.0.1 23003 @ cache 127.0.0.1 23001']
+  # The address after the name of the group is that of the old master. An excerpt may have no earlier line about it.
+  - match: '\+promoted-slave slave \S+ \S+ \d+ @ (?<name>\S+) (?<host>\S+) (?<port>\d+)'
+    cluster: { node: '$host:$port', name: $name }
+    leader: { node: '$host:$port', former: true }
+    examples: ['# +promoted-slave slave 127.0.0.1:23003 127.0.0.1 23003 @ cache 127.0.0.1 23001']
   - match: '\+promoted-slave slave \S+ (?<host>\S+) (?<port>\d+) @ (?<name>\S+)'
     cluster: { node: '$host:$port', name: $name }
     leader: { node: '$host:$port', term: $epoch }
@@ -190,7 +201,8 @@ rules:
     reaches: leader
     cluster: { node: '$host:$port', name: $name }
     examples: ['# +switch-master cache 127.0.0.1 23001 127.0.0.1 23003']
-  - match: '-failover-abort-(?<reason>[\w-]+)'
+  - match: '-failover-abort-(?<reason>[\w-]+) master (?<name>\S+) (?<host>\S+) (?<port>\d+)'
+    cluster: { node: '$host:$port', name: $name }
     role: sentinel
     note: 'aborts: $reason'
     examples: ['# -failover-abort-not-elected master cache 127.0.0.1 23001']

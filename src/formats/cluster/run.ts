@@ -80,6 +80,8 @@ export interface LeaderReport {
   readonly isFormer: boolean;
   /** The logs that may belong to `node`, because they do not show their own name. */
   readonly owners: readonly string[];
+  /** The cluster that the line names. A reused address can belong to several clusters in one log. */
+  readonly cluster?: string | undefined;
 }
 
 /** A node reports that a peer is not the leader. */
@@ -233,4 +235,9 @@ export function nextCrash({ changes, restarts }: Lane, t: number): LogEvent | un
   while (restart !== undefined && index > 0 && changes[index]!.rank >= restart.rank) index--;
   const crash = changes[index];
   return crash?.kind === 'crash' && crash.t >= t ? crash : undefined;
+}
+
+/** An observer can report on clusters of which no member is known, so the signals count too. */
+export function namesSeveralClusters({ clusters, signals }: Run): boolean {
+  return new Set([...clusters.values(), ...signals.flatMap(({ cluster }) => cluster ?? [])]).size > 1;
 }

@@ -141,9 +141,11 @@ export function offsetOf(zone: string | undefined): number {
 }
 
 const MESSAGE_FIELD = /"(?:msg|message)" ?: ?"((?:[^"\\]|\\.){1,300})/;
+/** The punctuation after a time. A hyphen between a space and a word is a sign, as in Sentinel's `-sdown`. */
+const SEPARATORS = /^(?:[\s\]|*#:,]|(?<!\s)-|-(?!\w))+/;
 
 /** Returns the text of a line for a label: its message field, or what follows its time and logger prefix. */
 export function lineLabel(line: string, timeEnd: number): string {
   if (line[0] === '{') return MESSAGE_FIELD.exec(line)?.[1] ?? line;
-  return splitLoggerPrefix(line.slice(timeEnd).replace(/^[\s\]|*#:,-]+/, '')).rest.trim() || line.trim();
+  return splitLoggerPrefix(line.slice(timeEnd).replace(SEPARATORS, '')).rest.trim() || line.trim();
 }

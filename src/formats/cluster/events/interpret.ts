@@ -255,7 +255,8 @@ function createInterpreter(lane: Lane, run: Run, system: System, names: Names, i
       if (isFormer && node === lane.name && !system.splitBrain) state.leaveRole('follower');
       if (node === undefined && termReport && line.t - termReport.at.t < CATCH_UP_US) termReport.term = term;
       pending.push((at) => {
-        const added = { at, node, term, isFormer, owners: node === undefined ? [] : names.possibleOwners(node) };
+        const owners = node === undefined ? [] : names.possibleOwners(node);
+        const added = { at, node, term, isFormer, owners, cluster: name };
         run.leaderReports.push(added);
         if (node === undefined) termReport = added;
       });

@@ -1,15 +1,17 @@
 /** Says what the logs show if they have no finding. That no rule matched a line is no proof that nothing happened. */
+import { addTo } from '../../../base/structures/collections';
 import { listText } from '../../../trace/labels/wording';
 import type { Facts } from './finding';
 import type { Period } from './periods';
-import { isPeer } from '../run';
-import type { Lane, LogEvent } from '../run';
+import { isPeer, namesSeveralClusters } from '../run';
+import type { Lane, LogEvent, Run, Signal } from '../run';
 import { leaderWord, notesText, sentences, termText } from './wording';
 
 /** Formats two times. The second has no date if that is the date of the first. */
 export type FormatRange = (from: number, to: number) => readonly [string, string];
 
 const MAX_LEADERS = 3;
+const MAX_CLUSTERS = 3;
 
 export function summaryOf(periods: readonly Period[], formatRange: FormatRange, facts: Facts): string {
   const { run, system } = facts;
@@ -38,9 +40,18 @@ export function summaryOf(periods: readonly Period[], formatRange: FormatRange, 
       'Reported unreachable',
       unreachable.map(({ about }) => about),
     ),
-    notes.length > 0 && `Logged: ${notesText(notes)}.`,
+    ...noteSentences(notes, run),
     'Only leadership was examined.',
   );
+}
+
+/** In logs of several clusters, a note names its cluster, because it may be unrelated to the listed leaders. */
+function noteSentences(notes: readonly Signal[], run: Run): string[] {
+  const isAmbiguous = namesSeveralClusters(run);
+  const byLead = new Map<string, Signal[]>();
+  for (const note of notes)
+    addTo(byLead, isAmbiguous && note.cluster !== undefined ? `Logged about ${note.cluster}` : 'Logged', note);
+  return [...byLead].slice(-MAX_CLUSTERS).map(([lead, own]) => `${lead}: ${notesText(own)}.`);
 }
 
 function noLeaderText({ run, system }: Facts): string {

@@ -4,7 +4,7 @@ import { isRawSendOrDelivery } from '../../events/raw-event';
 import { erasOf } from './eras';
 import { applyNamedReport, applyTermReport } from './leader-reports';
 import { applyNotLeaderReport } from './not-leader-reports';
-import { lastLineOf } from '../run';
+import { lastLineOf, namesSeveralClusters } from '../run';
 import type { Lane, LeaderReport, Leadership, LogEvent, NotLeaderReport, Run, Signal } from '../run';
 import type { System } from '../rules/select';
 import { SAME_EVENT_US, TAKEOVER_US } from '../tolerances';
@@ -53,9 +53,7 @@ export function clustersOf(run: Run, system: System, isTimed: boolean): Cluster[
 
 /** Returns the roster of the leaderships that the leaders' own logs show. */
 function createRoster(run: Run, isTimed: boolean): Roster {
-  // An observer can report on clusters of which no member is known.
-  const observed = run.signals.flatMap(({ cluster }) => cluster ?? []);
-  const hasSeveralClusters = new Set([...run.clusters.values(), ...observed]).size > 1;
+  const hasSeveralClusters = namesSeveralClusters(run);
   const clusterOf = (node: string, writer = node): string =>
     hasSeveralClusters ? (run.clusters.get(node) ?? run.clusters.get(writer) ?? '') : '';
   const lists = new Map<string, Leadership[]>();
@@ -75,7 +73,7 @@ function byTerm(a: Leadership, b: Leadership): number {
 /** `reports` are in time order, so the reports of one line are adjacent. */
 function applyReports(
   reports: readonly (LeaderReport | NotLeaderReport)[],
-  { lists, aliases, clusterOf }: Roster,
+  { lists, aliases, hasSeveralClusters, clusterOf }: Roster,
   run: Run,
   system: System,
 ): void {
@@ -84,7 +82,8 @@ function applyReports(
   let ambiguousLine: LogEvent | undefined;
   for (const [n, report] of reports.entries()) {
     const { at } = report;
-    const cluster = clusterOf(report.node ?? at.node, at.node);
+    const named = hasSeveralClusters && 'cluster' in report ? report.cluster : undefined;
+    const cluster = named ?? clusterOf(report.node ?? at.node, at.node);
     const list = lists.get(cluster) ?? [];
     const key = `${at.node} ${report.node}`;
     if (!('isFormer' in report)) {
