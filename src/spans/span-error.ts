@@ -82,13 +82,15 @@ export function spanError(span: Span, logs: readonly SpanNote[] = []): SpanError
     other === undefined || CONTENTLESS.test(other) || other.includes(specific!) || specific!.includes(other);
   const rpc = rpcStatus(attributes);
   return {
-    type: first((fields) => fields['exception.type']) ?? asText(logged['error.kind']) ?? errorType,
+    type: first((fields) => fields['exception.type']) ?? firstIn(notes, (fields) => fields['error.kind']) ?? errorType,
     message:
       specific ??
       asText(logged['message']) ??
       asText(logged['error.object']) ??
+      first((fields) => fields['error.object']) ??
       first((fields) => (asText(fields['level'])?.toLowerCase() === 'error' ? fields['error'] : undefined)) ??
       textOf(attributes, 'error.message') ??
+      first((fields) => fields['error.message']) ??
       textOf(attributes, 'celery.retry.reason') ??
       proxyMessage(attributes['response_flags']) ??
       errorType,

@@ -26,6 +26,8 @@ export interface Span {
   readonly failed: boolean;
   /** True if the status field is OpenTelemetry's OK, as opposed to unset. Use `hasOkStatus` to include tags. */
   readonly isOk?: boolean | undefined;
+  /** A status code that the reader does not know, as the file has it. The span counts as having no status. */
+  readonly unknownStatus?: string | undefined;
   /** True if the tracer recorded that it could not tell success from failure. */
   readonly outcomeUnknown?: boolean | undefined;
   /** The error message. */

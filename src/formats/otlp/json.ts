@@ -15,6 +15,8 @@ import { logOf } from './log';
 export const KINDS: readonly SpanKind[] = ['internal', 'internal', 'server', 'client', 'producer', 'consumer'];
 export const STATUS_ERROR = 2;
 export const STATUS_OK = 1;
+/** The status codes by their number. */
+const STATUS_NAMES = ['unset', 'ok', 'error'];
 
 const RESOURCE_SPANS_KEYS = ['resourceSpans', 'resource_spans', 'batches'];
 export const RESOURCE_LOGS_KEYS = ['resourceLogs', 'resource_logs'];
@@ -120,7 +122,10 @@ export function processOf(attributes: Attributes): Process {
 
 function spanOf(span: JsonObject, process: Process, origin: Origin): Span {
   const status = asJsonObject(span['status']);
-  const code = status['code'];
+  const recordedCode = isJsonObject(span['status'])
+    ? (status['code'] ?? status['status_code'] ?? status['statusCode'])
+    : span['status'];
+  const code = statusCodeOf(recordedCode);
   const parent = idOf(span['parentSpanId'] ?? span['parent_span_id'], 8);
   const links = span['links'];
   const events = span['events'];
@@ -139,10 +144,20 @@ function spanOf(span: JsonObject, process: Process, origin: Origin): Span {
       Array.isArray(events) && events.length > 0
         ? events.map((event) => noteOf(asJsonObject(event), origin))
         : NO_NOTES,
-    failed: code === STATUS_ERROR || code === '2' || code === 'STATUS_CODE_ERROR',
-    isOk: code === STATUS_OK || code === '1' || code === 'STATUS_CODE_OK',
+    failed: code === STATUS_ERROR,
+    isOk: code === STATUS_OK,
+    unknownStatus: code < 0 ? JSON.stringify(recordedCode) : undefined,
     message: stringOf(status['message']),
   };
+}
+
+/** Returns the number of a status code, or -1. Some producers write `ERROR` or `Error` for `STATUS_CODE_ERROR`. */
+function statusCodeOf(code: unknown): number {
+  if (code === undefined || code === null || code === '') return 0;
+  if (typeof code === 'number') return code in STATUS_NAMES ? code : -1;
+  if (typeof code !== 'string') return -1;
+  if (/^\d$/.test(code)) return statusCodeOf(Number(code));
+  return STATUS_NAMES.indexOf(code.toLowerCase().replace(/^status_?code[_.]/, ''));
 }
 
 function recordOf(record: JsonObject, process: Process, origin: Origin): Log {

@@ -239,6 +239,7 @@ function readSpan(pbf: PbfReader, end: number, process: Process, origin: Origin)
               const code = pbf.readVarint();
               target.failed = code === STATUS_ERROR;
               target.isOk = code === STATUS_OK;
+              if (code > STATUS_ERROR) target.unknownStatus = String(code);
             }
           }, into);
       }

@@ -2,6 +2,7 @@
  * Reader for span formats. It converts the file to spans, maps one group of traces, and lists the others as executions.
  */
 import { countText, grouped } from '../../base/wording/count';
+import { truncatedLine } from '../../base/wording/text';
 import { inRanges } from '../../base/job';
 import type { Problem } from '../../base/problem';
 import { traceLabel } from '../../trace/span-report/text';
@@ -20,6 +21,7 @@ import { tracePart } from './trace-part';
 const SLICE = 2000;
 /** Maximum number of trace groups listed. */
 const MAX_GROUPS = 10_000;
+const MAX_STATUS_CHARS = 40;
 
 export interface SpanReadOptions extends ReadOptions {
   /** Numbers the traces of a file worst first instead of largest first, and compares a trace with similar ones. */
@@ -53,6 +55,7 @@ export function createSpansReader<T = JsonStream>(
       if (context.problems.listed.length === 0) context.error('this trace has no spans');
       return;
     }
+    warnOfUnknownStatuses(spans, context);
     const { groups, repeated } = yield* groupTraces(spans);
     if (options.onSpans !== undefined) {
       const traces = yield* listTraces(groups);
@@ -97,4 +100,15 @@ export function createSpansReader<T = JsonStream>(
     if (repeated > 0)
       context.note(`${countText(repeated, 'span')} there twice; ${repeated === 1 ? 'it counts' : 'they count'} once.`);
   });
+}
+
+function warnOfUnknownStatuses(spans: readonly Span[], context: ReadContext): void {
+  const unknown = spans.filter(({ unknownStatus }) => unknownStatus !== undefined);
+  const [first] = unknown;
+  if (first === undefined) return;
+  const others = unknown.length > 1 ? ` (${grouped(unknown.length)} spans have an unknown status)` : '';
+  context.warning(
+    `span ${first.id} has the unknown status ${truncatedLine(first.unknownStatus!, MAX_STATUS_CHARS)}${others}; ` +
+      'it counts as unset, so a failure may be missing from the findings',
+  );
 }

@@ -144,7 +144,7 @@ function spanOf(span: JsonObject, origin: Origin, process: Process): Span {
   const failed =
     error === true ||
     (typeof error === 'string' && error.toLowerCase() !== 'false' && error !== '') ||
-    attributes['otel.status_code'] === 'ERROR';
+    lowerCaseOf(attributes['otel.status_code'])?.endsWith('error') === true;
   return {
     trace,
     id: spanIdOf(span),

@@ -1,0 +1,28 @@
+/** The spellings of a status and of a reason that real producers write. */
+import { expect, it } from 'vitest';
+import { otlpOf } from './otlp-file';
+import { explain, explainAll, span, spanFile } from './spans';
+
+function readStatus(status: unknown): { failed: boolean; warnings: string[] } {
+  const text = otlpOf(1, () => ({ parent: -1, service: 'kiosk', name: 'turn', startUs: 0, endUs: 900 }));
+  const { traces, problems } = spanFile(Buffer.from(text.replace('"status":{}', `"status":${JSON.stringify(status)}`)));
+  return { failed: explainAll(traces[0]!.spans).failed, warnings: problems.map(({ message }) => message) };
+}
+
+it.each([{ code: 'ERROR' }, { code: 'Error' }, { code: 'StatusCode.ERROR' }, { status_code: 'ERROR' }, 'error'])(
+  'reads the status %j as a failure',
+  (status) => expect(readStatus(status)).toEqual({ failed: true, warnings: [] }),
+);
+
+it.each([{}, null, { code: 'Ok' }, { code: 'UNSET' }, { code: '0' }])('reads the status %j as no failure', (status) =>
+  expect(readStatus(status)).toEqual({ failed: false, warnings: [] }),
+);
+
+it.each(['FAILED', 13, true])('warns about the status code %j', (code) =>
+  expect(readStatus({ code }).warnings).toEqual([expect.stringContaining(`unknown status ${JSON.stringify(code)};`)]),
+);
+
+it.each(['error.object', 'error.message'])('reads the reason from %s in a log of any name', (field) => {
+  const notes = [{ at: 1, text: 'log', fields: { [field]: 'no such card' } }];
+  expect(explain(span('r', 0, 9, { failed: true, notes })).findings).toMatchObject([{ message: 'no such card' }]);
+});
