@@ -41,13 +41,40 @@ test('an inserted rule is printed once, and an edited rule or a remark without a
   ]);
 });
 
-test('times ascend, and a prediction precedes the diagram', async () => {
+test('times ascend, and a prediction is on the question sheets', async () => {
   const choices = '> - [ ] A reply.\n> - [x] A timeout.\n>\n> **Answer.** The timer fires.';
   const html = await handout(`> **Predict** from \`timer:2\` in ${LINK}: what comes next?\n>\n${choices}`);
   const times = [...html.matchAll(/<b>(\d+)\sms<\/b>/g)].map(([, time]) => Number(time));
-  expect(times.length).toBeGreaterThan(2);
+  expect(times.length).toBeGreaterThan(1);
   expect(times).toEqual(times.toSorted((a, b) => a - b));
-  expect(html.split('<svg')[0]).toContain('This is question');
+  expect(sheetsOf(html).map((sheet) => sheet.match(/what comes next|The timer fires/gi))).toEqual([
+    null,
+    [expect.stringMatching(/what comes next/i)],
+    ['The timer fires'],
+  ]);
+});
+
+/** Returns the printed pages, the question sheets and the answers. */
+function sheetsOf(html: string): string[] {
+  const printed = html.replace(
+    /<div class="p-screen-only">(?:<p>[^<]*<\/p>)?<blockquote>.*?<\/blockquote><\/div>/gs,
+    '',
+  );
+  return printed.split(/<section class="p-(?:questions|answers)/);
+}
+
+test('a lesson starts with its picture, and its second diagram repeats no text', async () => {
+  const block = '```faultline\nscenario: reply-lost\nview: sequence\ncaption: Our caption.\n```';
+  const [pages, questions] = sheetsOf(await handout(`${LINK}\n\n${block}`));
+  const parts = /(?:Space-time|Sequence) diagram(?=")|<b>Note 1|In practice|Our caption|Which change would/g;
+  expect(pages!.match(parts)).toEqual([
+    'Space-time diagram',
+    '<b>Note 1',
+    'In practice',
+    'Sequence diagram',
+    'Our caption',
+  ]);
+  expect(questions!.match(parts)).toEqual(['Which change would']);
 });
 
 describe.each(LINE_ENDINGS)('one chapter, with %s', (_name, ending) => {

@@ -4,7 +4,7 @@ import { DARK, LIGHT, RULES } from '../../diagram/style';
 import { htmlText } from '../../notes/markdown/html-text';
 import type { Deck } from '../deck';
 import type { Environment } from '../environment';
-import { handoutOf } from './handout';
+import { handoutParts } from './handout';
 import { base64Of } from './html';
 import { legendHtml } from './legend';
 import { linkWorker } from './link-worker';
@@ -45,9 +45,10 @@ export async function playerHtml(
     "form-action 'none'",
   ];
   // The legend of a chapter lists the signs in the handout's diagrams.
-  const handout = target === 'file' || deck.isChapter ? await complete(handoutOf(deck)) : '';
+  const handout = target === 'file' || deck.isChapter ? await complete(handoutParts(deck)) : undefined;
+  const printed = target === 'file' ? handout!.pages + (await complete(handout!.appendix())) : '';
   const spaceTimeHandout = async (): Promise<string> =>
-    deck.view === 'sequence' ? complete(handoutOf({ ...deck, view: undefined })) : handout;
+    deck.view === 'sequence' ? (await complete(handoutParts({ ...deck, view: undefined }))).pages : handout!.pages;
   const legend = deck.isChapter ? legendHtml(await spaceTimeHandout()) : undefined;
   const legendSection = legend === undefined ? '' : `<section><h2>How to read the diagrams</h2>${legend}</section>`;
   // The player starts before the browser parses the handout and the worker.
@@ -59,7 +60,7 @@ export async function playerHtml(
 <div id="player"></div>
 ${packed('deck', JSON.stringify({ ...deck, legend }))}
 <script>${script}</script>
-<main id="handout">${target === 'file' ? handout + legendSection + summarySection(deck) : ''}</main>
+<main id="handout">${target === 'file' ? printed + legendSection + summarySection(deck) : ''}</main>
 ${worker === undefined ? '' : packed('worker', worker)}
 </body></html>
 `;
@@ -68,7 +69,7 @@ ${worker === undefined ? '' : packed('worker', worker)}
 /** The summary answers the lessons' questions, so it is last. */
 function summarySection({ title, summary }: Deck): string {
   if (summary === undefined) return '';
-  return `<section class="p-printed-summary"><h1>Summary: <span>${htmlText(title)}</span></h1>${summaryTablesHtml(summary)}</section>`;
+  return `<section class="p-printed-summary"><h1>Summary: <span class="p-deck-title">${htmlText(title)}</span></h1>${summaryTablesHtml(summary)}</section>`;
 }
 
 /** Without a modification time, the same input gives the same file. */

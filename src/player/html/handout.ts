@@ -1,6 +1,6 @@
 /**
- * Renders a deck without steps, for printing and for file previews that run no scripts. Paper has the answers after the
- * last page. A screen folds each answer and each run.
+ * Renders a deck without steps, for printing and for file previews that run no scripts. Paper has the questions of the
+ * runs and all answers after the last page. A screen folds each answer and each run.
  */
 import { lookOfSentence, shownSentence } from '../../diagram/content/result/sentence';
 import type { FigureBlock } from '../../formats/svg/figures';
@@ -20,44 +20,95 @@ import { sourceLineOf } from './source-line';
 import { causeHighlight } from '../../trace/highlight';
 import { diagramName } from '../../base/diagram-view';
 import { sequenceHtml } from './printed-sequence';
+import { QUESTION_NUMBER, answerHtml, answerSheet, questionHtml, questionSheets } from './question-sheets';
+import type { PrintedAnswer, PrintedCard } from './question-sheets';
 
 const WIDTH_PX = 480;
 const SIDE_PX = 320;
 /** Beside a main picture, a taller space-time diagram would take a sheet of its own. */
 const MAX_SECONDARY_HEIGHT_PX = 800;
+/** The max height of a diagram in a pair, relative to its width, that leaves space for the notes on its sheet. */
+const MAX_PAIR_RATIO = 2;
 
 const FOLD_TAG = /(<\/?details>)/;
 const SUMMARY = /<summary>(.*?)<\/summary>/gs;
 const ANSWER_START = '<details><summary>Answer</summary>';
 const FINAL_FOLD = /<\/details>(?:\s*<\/\w+>)*\s*$/;
-/** A CSS counter supplies the number, because it depends on the switches for added diagrams. */
-const ANSWER_REFERENCE =
-  '<p class="p-print-only"><small>This is question <span class="p-answer-number"></span>. The answers are at the end.</small></p>';
+const ANSWER_REFERENCE = `<p class="p-print-only"><small>This is question ${QUESTION_NUMBER}. The answers are at the end.</small></p>`;
 
 const NOTICE =
   '<p class="p-notice p-screen-only">The steps and what-ifs need a browser with JavaScript. On an iPhone, open a link to this file in Safari.</p>';
 
-export function* handoutOf({ title, pages, view }: Deck): Generator<void, Html> {
-  const answers: { readonly page: Page; html: Html }[] = [];
+export interface Handout {
+  readonly pages: Html;
+  /** Draws the sheets with the questions and the answers. */
+  appendix(): Generator<void, Html>;
+}
+
+export function* handoutOf(deck: Deck): Generator<void, Html> {
+  const { pages, appendix } = yield* handoutParts(deck);
+  return pages + (yield* appendix());
+}
+
+export function* handoutParts({ title, pages, view }: Deck): Generator<void, Handout> {
+  const folds: PrintedAnswer[] = [];
+  const cards: PrintedCard[] = [];
   let html = NOTICE + (pages[0]?.title === title ? '' : `<h1>${htmlText(title)}</h1>`);
-  for (const [k, page] of pages.entries()) {
+  for (const [k, written] of pages.entries()) {
+    const earlier = earlierRunsOf(written, pages.slice(0, k));
+    const page = { ...withoutAskedQuestions(written, earlier), view: written.view ?? view };
+    const attribute = switchAttribute(page);
+    const ownCards = cardsOf(page);
     const addAnswer: AddAnswer = (answer) => {
-      answers.push({ page, html: answer });
+      folds.push({ attribute, answer });
       return ANSWER_REFERENCE;
     };
     const placeVerdict: PlaceVerdict = (verdict) => {
-      if (!isAskedAbout(page, pages[k - 1])) return verdict;
+      const hasOwnQuestion = ownCards.some(({ question }) => question.id === undefined);
+      if (!hasOwnQuestion && !followsQuestion(page, pages[k - 1])) return verdict;
       // The answer and the rule of a lesson already explain its result.
-      if (page.lesson === undefined) answers.at(-1)!.html += verdict;
+      if (page.lesson === undefined) extendLastAnswer(hasOwnQuestion ? ownCards : folds, verdict);
       return screenOnly(verdict);
     };
-    html += `<section${switchAttribute(page)}>${pageHtml({ ...page, view: page.view ?? view }, addAnswer, placeVerdict)}</section>\n`;
+    html += `<section${attribute}>${pageHtml(page, earlier, addAnswer, placeVerdict)}</section>\n`;
+    cards.push(...ownCards);
     yield;
   }
-  const items = answers.map((answer) => `<li${switchAttribute(answer.page)}>${answer.html}</li>`).join('');
-  return items === ''
-    ? html
-    : `${html}<section class="p-answers p-print-only"><h2>Answers</h2><ol>${items}</ol></section>`;
+  return {
+    pages: html,
+    *appendix() {
+      return (yield* questionSheets(title, cards)) + answerSheet([...folds, ...cards]);
+    },
+  };
+}
+
+/** Returns the earlier diagrams of the same events. An added diagram does not count, because a switch can hide it. */
+function earlierRunsOf({ run }: Page, earlier: readonly Page[]): Run[] {
+  const isSame = (other: Run): boolean => other.jsonl === run?.jsonl && other.events.join() === run.events.join();
+  return earlier.flatMap((page) => (page.isAdded ? [] : (page.run ?? []))).filter(isSame);
+}
+
+function withoutAskedQuestions(page: Page, earlier: readonly Run[]): Page {
+  if (earlier.length === 0) return page;
+  const keyOf = (question: Question): string => `${question.deciding} ${questionHtml(question)}`;
+  const asked = new Set(earlier.flatMap(({ questions }) => questions.map(keyOf)));
+  const questions = page.run!.questions.filter((question) => !asked.has(keyOf(question)));
+  return { ...page, title: titleWithoutOutcome(page), run: { ...page.run!, questions } };
+}
+
+function cardsOf(page: Page): PrintedCard[] {
+  const { run, lesson } = page;
+  if (run === undefined) return [];
+  const introduction = lesson ? markupHtml(lesson.introduction) : htmlText(titleWithoutOutcome(page));
+  const attribute = switchAttribute(page);
+  return run.questions
+    .toSorted((a, b) => a.lastShown - b.lastShown)
+    .map((question) => ({ introduction, run, question, answer: answerHtml(question), attribute }));
+}
+
+function extendLastAnswer(answers: PrintedAnswer[], html: Html): void {
+  const last = answers.pop()!;
+  answers.push({ ...last, answer: last.answer + html });
 }
 
 /** Marks an added diagram or its answer, which the style sheet hides according to the player's switches. */
@@ -71,9 +122,8 @@ type AddAnswer = (answer: Html) => Html;
 /** Returns the verdict for its place below the diagram. A verdict that would reveal an answer is printed with it. */
 type PlaceVerdict = (verdict: Html) => Html;
 
-/** Whether a run has a question, or directly follows a question of its section. */
-function isAskedAbout({ run, isNested, isAdded }: Page, previous: Page | undefined): boolean {
-  if (run!.questions.length > 0) return true;
+/** Whether a run directly follows a question of its section. */
+function followsQuestion({ isNested, isAdded }: Page, previous: Page | undefined): boolean {
   const text = isNested && !isAdded ? (previous?.html ?? '') : '';
   return text.includes(ANSWER_START) && FINAL_FOLD.test(text);
 }
@@ -106,7 +156,7 @@ function unfolded(fold: Html): Html {
     .replace(SUMMARY, '<p><strong>$1</strong></p>');
 }
 
-function pageHtml(page: Page, addAnswer: AddAnswer, placeVerdict: PlaceVerdict): Html {
+function pageHtml(page: Page, earlier: readonly Run[], addAnswer: AddAnswer, placeVerdict: PlaceVerdict): Html {
   const { html, omissions, run, timeline, isContinued, lesson, details = '' } = page;
   const text = withPrintedFolds(html, addAnswer);
   const heading = isContinued
@@ -120,7 +170,11 @@ function pageHtml(page: Page, addAnswer: AddAnswer, placeVerdict: PlaceVerdict):
   const fold = '<details class="p-fold p-screen-only"><summary>Diagram and notes</summary></details>';
   const opening = lesson === undefined ? text : `<p>${markupHtml(lesson.introduction)}</p>`;
   const closing = `<div>${endingHtml(lesson?.ending)}<div class="p-sheet-details">${details}</div></div>`;
-  const body = opening + runHtml(printedRun(run, page.view), lesson && page.remedy, closing, addAnswer, placeVerdict);
+  const open = printedRun(run, page.view);
+  const body =
+    earlier.length > 0
+      ? repeatedRunHtml(open, earlier)
+      : opening + runHtml(open, lesson && page.remedy, closing, placeVerdict);
   return `<div class="p-sheet-frame">${head}${fold}<div>${body}${remarks}</div></div>`;
 }
 
@@ -169,54 +223,34 @@ function screenOnly(content: Html): Html {
   return `<div class="p-screen-only">${content}</div>`;
 }
 
-/** A note or a question of a run. */
-interface Entry {
-  /** -1 for the whole run. */
-  readonly step: number;
-  readonly html: Html;
-  readonly isQuestion: boolean;
-}
-
-/** Returns the notes and the questions in time order, without the document's text, which is printed elsewhere. */
-function entriesOf(open: PrintedRun, addAnswer: AddAnswer): Entry[] {
-  const { run, steps } = open;
-  const timeHtml = (step: number, label = ''): Html =>
-    step < 0 ? '' : `<p class="p-note-time">${label}<b>${htmlText(steps[step]!.time || open.captionOf(step))}</b></p>`;
-  const noteEntry = (note: Note): Entry => {
+/** `notes` omit the document's text, which is printed elsewhere. */
+function notesHtml(open: PrintedRun, notes: readonly Note[]): Html {
+  const timeHtml = (step: number, label: Html): Html =>
+    `<p class="p-note-time">${label}<b>${htmlText(open.steps[step]!.time || open.captionOf(step))}</b></p>`;
+  const noteEntry = (note: Note): Html => {
     const { event, html } = note;
     const number = open.numbered.indexOf(note) + 1;
     const label = number === 0 ? '' : `<b>Note ${number}</b> · `;
-    const step = event < 0 ? -1 : open.stepOf(event);
-    return { step, html: `<div class="p-note">${timeHtml(step, label)}${html}</div>`, isQuestion: false };
+    return `<div class="p-note">${event < 0 ? '' : timeHtml(open.stepOf(event), label)}${html}</div>`;
   };
-  const questionEntry = (question: Question): Entry => {
-    const step = open.stepOfQuestion(question);
-    const text = timeHtml(step) + (question.setup ?? '') + questionHtml(question) + addAnswer(answerHtml(question));
-    return { step, html: `<blockquote class="p-print-only">${text}</blockquote>`, isQuestion: true };
-  };
-  const notes = listedNotesOf(run);
-  // The answers are numbered in the order of their references.
-  const questions = run.questions.toSorted((a, b) => open.stepOfQuestion(a) - open.stepOfQuestion(b));
-  return [...notes.map(noteEntry), ...questions.map(questionEntry)].sort((a, b) => a.step - b.step);
+  return notes.map(noteEntry).join('');
 }
 
-function columnsHtml(parts: readonly Html[]): Html {
-  return parts.length === 0 ? '' : `<div class="p-sheet-text">${parts.join('')}</div>`;
+function columnsHtml(content: Html): Html {
+  return content === '' ? '' : `<div class="p-sheet-text">${content}</div>`;
 }
 
-/** The diagrams show the result and the remedy, so they follow the last question. */
-function runHtml(
-  open: PrintedRun,
-  remedy: Remedy | undefined,
-  closing: Html,
-  addAnswer: AddAnswer,
-  placeVerdict: PlaceVerdict,
-): Html {
-  const entries = entriesOf(open, addAnswer);
-  const texts = entries.map(({ html }) => html);
-  const diagramAt = entries.findLastIndex(({ isQuestion }) => isQuestion) + 1;
-  const verdict = open.point === undefined ? '' : placeVerdict(verdictHtml(open));
-  return columnsHtml(texts.slice(0, diagramAt)) + resultHtml(open, verdict, remedy, texts.slice(diagramAt), closing);
+/** The style sheet keeps both columns on one sheet. */
+function sheetHtml(picture: Html, text: Html): Html {
+  return `<div class="p-sheet"><div>${picture}</div><div>${text}</div></div>`;
+}
+
+/** A further diagram of a run has only the notes that the earlier ones lack. */
+function repeatedRunHtml(open: PrintedRun, earlier: readonly Run[]): Html {
+  const keyOf = ({ event, html }: Note): string => `${event} ${html}`;
+  const printed = new Set(earlier.flatMap(({ notes }) => notes.map(keyOf)));
+  const notes = listedNotesOf(open.run).filter((note) => !printed.has(keyOf(note)));
+  return sheetHtml(messagesHtml(diagramName(open.view), open), notesHtml(open, notes));
 }
 
 function verdictHtml({ scene }: OpenRun): Html {
@@ -225,33 +259,42 @@ function verdictHtml({ scene }: OpenRun): Html {
 }
 
 /** A handout has no controls, so it shows the remedy beside the failure. */
-function resultHtml(
-  open: PrintedRun,
-  verdict: Html,
-  remedy: Remedy | undefined,
-  notes: readonly Html[],
-  closing: Html,
-): Html {
+function runHtml(open: PrintedRun, remedy: Remedy | undefined, closing: Html, placeVerdict: PlaceVerdict): Html {
   const { run } = open;
+  const verdict = open.point === undefined ? '' : placeVerdict(verdictHtml(open));
   const overview = blockHtml('Overview', open.panels(WIDTH_PX), WIDTH_PX);
   const messages = messagesHtml(diagramName(open.view), open);
   const isMain = run.panels?.isMain === true;
-  const pictures = [isMain ? overview : messages, verdict, paragraphHtml(open.lanesRemark)];
+  const picture = (isMain ? overview : messages) + verdict + paragraphHtml(open.lanesRemark);
   const secondary =
     open.view !== 'sequence' && open.heightPx > MAX_SECONDARY_HEIGHT_PX ? screenOnly(messages) : messages;
-  const words = [
-    ...notes,
-    isMain ? secondary : blockHtml('State at the end', open.figures(stepOfClosingState(open), SIDE_PX), SIDE_PX),
-    run.why === undefined ? '' : screenOnly(`<h3>Why, and what prevents it</h3>${run.why}`),
-  ];
-  const text = words.join('') + (isMain ? '' : overview);
+  const notes = notesHtml(open, listedNotesOf(run)) + (isMain ? secondary : '');
+  const state = isMain ? '' : blockHtml('State at the end', open.figures(stepOfClosingState(open), SIDE_PX), SIDE_PX);
+  const why = run.why === undefined ? '' : screenOnly(`<h3>Why, and what prevents it</h3>${run.why}`);
+  const details = state + why + (isMain ? '' : overview);
   if (remedy === undefined)
-    return `<div class="p-sheet"><div>${pictures.join('')}</div><div>${text}${closing}</div></div>`;
+    return isWholeWidth(messages)
+      ? sheetHtml(picture, notes) + columnsHtml(details + closing)
+      : sheetHtml(picture, notes + details + closing);
+
   const names = pairNamesOf(run);
   const { heading, phrase } = names.sides[0];
-  const pair = `<div><p><b>${heading}</b></p>${pictures.join('')}</div><div>${remedyHtml(remedy, names, open.view)}</div>`;
-  const notesHeading = text === '' ? '' : `<h3>Notes on ${phrase}</h3>`;
-  return `<div class="p-sheet p-sheet-pair">${pair}</div>${notesHeading}${columnsHtml([text, closing])}`;
+  const first = `<p><b>${heading}</b></p>${picture}`;
+  const second = remedyHtml(remedy, names, open.view);
+  if (isMain || !fitsPair(first) || !fitsPair(second))
+    return sheetHtml(first, notes + details) + sheetHtml(second, closing);
+  const pair = `<div class="p-sheet p-sheet-pair"><div>${first}</div><div>${second}</div></div>`;
+  const notesPart = notes === '' ? '' : `<h3>Notes on ${phrase}</h3>${columnsHtml(notes)}`;
+  return `<div class="p-one-sheet">${pair}${notesPart}</div>${columnsHtml(details + closing)}`;
+}
+
+function isWholeWidth(picture: Html): boolean {
+  return picture.includes('class="p-picture p-whole-width"');
+}
+
+function fitsPair(picture: Html): boolean {
+  const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(picture) ?? [];
+  return !isWholeWidth(picture) && Number(height) <= MAX_PAIR_RATIO * Number(width);
 }
 
 function remedyHtml(
@@ -276,14 +319,6 @@ function messagesHtml(name: string, open: PrintedRun): Html {
 
 function blockHtml(name: string, block: FigureBlock | undefined, widthPx: number): Html {
   return block === undefined || block.heightPx === 0 ? '' : svgHtml(name, widthPx, block.heightPx, block.draw(0));
-}
-
-function questionHtml({ ask, choices }: Question): Html {
-  return `${ask}<ol>${choices.map(({ html }) => `<li>${html}</li>`).join('')}</ol>`;
-}
-
-function answerHtml({ choices }: Question): Html {
-  return choices.map(({ html, right, reason }) => (right ? `<p><b>${html}</b></p>${reason}` : '')).join('');
 }
 
 function timelineHtml({ isTree, heads, headsPx, widthPx, heightPx, steps }: TimelineSteps): Html {

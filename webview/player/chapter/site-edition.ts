@@ -15,9 +15,9 @@ export function applySiteEdition(built: Deck): Deck {
   const deck = deckInEdition(built, edition);
   document.title = deck.title;
   // The handout may not be parsed yet.
-  addEventListener('beforeprint', () =>
-    document.querySelector('.p-printed-summary h1 span')?.replaceChildren(deck.title),
-  );
+  addEventListener('beforeprint', () => {
+    for (const title of document.querySelectorAll('.p-deck-title')) title.replaceChildren(deck.title);
+  });
   const next = siteLink('next');
   if (next !== null) next.title = next.dataset[edition] ?? next.title;
   return deck;

@@ -1,0 +1,71 @@
+/** The picture of a question, for the screen and for paper. It ends at the question, and has no sign of the result. */
+import { fitPanels } from '../../diagram/panels/panels';
+import { FIGURE_RULER } from '../../formats/svg/figures';
+import { HEADS_PX } from '../../formats/svg/lane-headers';
+import { drawPanels } from '../../formats/svg/panels';
+import type { StepHighlight } from '../../trace/highlight';
+import type { Html, Question, Run } from '../deck';
+import { fitRun, zoomedToFit } from '../run/fit-run';
+import type { Size } from '../run/fit-run';
+import { openRun } from '../run/open-run';
+
+/** The sizes are in the units of the SVG. `heightPx` excludes the heads. */
+export interface QuestionPicture extends Size {
+  readonly scale: number;
+  /** 0 for a main picture. */
+  readonly headsPx: number;
+  readonly heads: Html;
+  readonly body: Html;
+  /** The text alternative. */
+  readonly description: string;
+}
+
+/** The length of the dotted lifelines below the last event. */
+const FUTURE_PX = 36;
+/** A main picture scrolls before its text becomes smaller than a label in VS Code. */
+const MIN_PANEL_SCALE = 1;
+
+export function questionPicture(run: Run, question: Question, size: Size, maxScale: number): QuestionPicture {
+  const highlight = { events: [], ...question.highlight, current: question.lastShown };
+  const draw = run.panels?.isMain === true ? mainPicture : spaceTimePicture;
+  return draw(run, highlight, size, maxScale);
+}
+
+function spaceTimePicture(run: Run, highlight: StepHighlight, size: Size, maxScale: number): QuestionPicture {
+  const last = highlight.current;
+  const open = fitRun(run, size, maxScale);
+  const heightPx = Math.min(open.heightPx, open.steps[open.stepOf(last)]!.futureY + FUTURE_PX);
+  const pastSteps = open.steps.filter(({ events }) => events.every((event) => event <= last && event < resultOf(run)));
+  return {
+    widthPx: open.widthPx,
+    heightPx,
+    scale: zoomedToFit({ ...open, heightPx }, size).scale,
+    headsPx: HEADS_PX,
+    heads: open.heads(last),
+    body: open.drawUntil(last, highlight, false),
+    get description() {
+      return pastSteps.map((step) => open.captionOf(open.steps.indexOf(step))).join(' ');
+    },
+  };
+}
+
+/** The caption of this event can state the verdict. */
+function resultOf({ decisive }: Run): number {
+  return decisive?.event ?? Infinity;
+}
+
+function mainPicture(run: Run, highlight: StepHighlight, size: Size, maxScale: number): QuestionPicture {
+  const { scene, trace } = openRun(run, size.widthPx);
+  const layout = fitPanels({ scene, ruler: FIGURE_RULER }, run.panels!, size, maxScale, MIN_PANEL_SCALE);
+  const now = { last: highlight.current, us: trace.t[highlight.current]! };
+  const shown = layout.panels.filter((panel) => panel.until?.(now) !== undefined);
+  return {
+    widthPx: layout.widthPx,
+    heightPx: Math.max(0, ...shown.map(({ y, height }) => y + height + 1)),
+    scale: layout.scale,
+    headsPx: 0,
+    heads: '',
+    body: `<g class="page-figure">${drawPanels(scene, layout, { now, highlight, showsResult: false })}</g>`,
+    description: shown.map((panel) => panel.until!(now)!.description).join(' '),
+  };
+}
