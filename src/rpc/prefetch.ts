@@ -1,5 +1,5 @@
 /**
- * The requests that a new page makes before it draws a scenario. The host sends their responses with the run, which
+ * The requests that a view makes before it draws a scenario. The host sends their responses with the run, which
  * saves a round trip. A request that is missing here is still answered in the normal way.
  */
 import type { PinnedNote, Request } from './messages';
@@ -12,13 +12,17 @@ export const DETAILS_PAGE_SIZE = 256;
 export const MAX_PREFETCHED_EVENTS = 4_000;
 
 /** Returns the requests for a complete run of `length` events. */
-export function firstRequests(run: number, length: number, notes: readonly PinnedNote[]): Request[] {
-  const requests: Request[] = [
+export function runRequests(run: number, length: number): Request[] {
+  return [
     ...diagramRequests(run, length),
     { method: 'prediction', args: { run } },
-    { method: 'nextScenario', args: { run } },
     { method: 'sectionsAbout', args: { run } },
   ];
+}
+
+/** Adds the requests that a view makes only for its first run. */
+export function firstRequests(run: number, length: number, notes: readonly PinnedNote[]): Request[] {
+  const requests: Request[] = [...runRequests(run, length), { method: 'nextScenario', args: { run } }];
   const page = sectionOfStep(notes, undefined, [0])?.split('#')[0];
   if (page !== undefined) requests.push({ method: 'notePage', args: { page } });
   return requests;

@@ -6,15 +6,16 @@ import type { DocumentInfo, HostMessage, Request } from '../../src/rpc/messages'
 import { traceWith } from './traces';
 
 describe('prefetched responses', () => {
-  test('come with the first run of each page, and not with its later runs', async () => {
+  test('come with each run, and name the next scenario only once for each page', async () => {
     const { channel, complete, prefetchedMethods } = setUp();
     channel.ready();
     await complete();
     await complete();
     channel.ready();
     await complete();
-    const methods = ['story', 'tracks', 'details', 'nextScenario', 'sectionsAbout'];
-    expect(prefetchedMethods()).toEqual([methods, undefined, methods]);
+    const methods = ['story', 'tracks', 'details', 'sectionsAbout'];
+    const first = [...methods, 'nextScenario'];
+    expect(prefetchedMethods()).toEqual([first, methods, first]);
   });
 
   test('come with every followed live trace, and include its explanation', async () => {

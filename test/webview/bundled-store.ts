@@ -6,7 +6,7 @@ import { changesOf, detailsOf } from '../../src/host/view/queries';
 import { storyOf } from '../../src/host/view/story';
 import type { PinnedNote } from '../../src/rpc/messages';
 import type { PosedPrediction } from '../../src/rpc/prediction';
-import { sentenceOf } from '../../src/trace/lesson';
+import { effectOrderOf, sentenceOf } from '../../src/trace/lesson';
 import { createCausal } from '../../webview/store/causality/causal';
 import { createStore } from '../../webview/store/create-store';
 import type { Store } from '../../webview/store/store';
@@ -45,10 +45,18 @@ export async function open(
   });
   createCausal(store);
   const sentence = length === run.trace.length ? sentenceOf(run.trace) : undefined;
+  const order = length === run.trace.length ? effectOrderOf(run.trace) : undefined;
   store.receive({ type: 'open', run: 1, info: run.info, notes, verdicts: [] });
   for (const chunk of chunksOf(run.trace, [length]))
     if (chunk.from < length) store.receive({ type: 'columns', run: 1, chunk });
-  store.receive({ type: 'complete', run: 1, total: length, missing: [], ...(sentence && { sentence }) });
+  store.receive({
+    type: 'complete',
+    run: 1,
+    total: length,
+    missing: [],
+    ...(sentence && { sentence }),
+    ...(order && { order }),
+  });
   const settle = async (): Promise<void> => {
     do {
       await Promise.all(pending.splice(0));

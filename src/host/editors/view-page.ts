@@ -25,6 +25,7 @@ import type { Channel } from '../view/channel';
 import { requestHandlers } from './view-requests';
 import type { PageState } from './view-requests';
 import type { ViewSource } from './view-source';
+import { withBatching } from '../view/batching';
 
 /**
  * The views of one extension host share a nonce, because it is part of the key of Chromium's cache of compiled scripts.
@@ -58,7 +59,7 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
     return (pictureExport ??= createPictureExport(() => view, host));
   };
   const channel: Channel = openChannel(
-    webview,
+    withBatching(webview),
     {
       ready({ isLoading }) {
         hasPage = true;

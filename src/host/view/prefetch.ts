@@ -1,6 +1,6 @@
-/** Adds the responses for the first picture to a page's first run, and to live traces. Independent of VS Code. */
+/** Adds the responses for the first picture to each short run of a scenario, and to live traces. Independent of VS Code. */
 import type { HostMessage, Request } from '../../rpc/messages';
-import { MAX_PREFETCHED_EVENTS, diagramRequests, firstRequests, liveRequests } from '../../rpc/prefetch';
+import { MAX_PREFETCHED_EVENTS, diagramRequests, firstRequests, liveRequests, runRequests } from '../../rpc/prefetch';
 import type { Channel } from './channel';
 import type { Feed, LiveRun } from './feed';
 import { messagesOf } from './pump';
@@ -25,24 +25,26 @@ export function withPrefetch(channel: Channel, feed: Feed): PrefetchingChannel {
       if (message.type !== 'complete') return channel.post(message);
       const { run } = feed;
       const isWanted = run !== undefined && message.total <= MAX_PREFETCHED_EVENTS && needsResponses(run);
+      const posted = isWanted ? postWithResponses(message, run) : channel.post(message);
       isFirstRun = false;
-      return isWanted ? postWithResponses(message, run) : channel.post(message);
+      return posted;
     },
   };
 
   function needsResponses({ info, compared }: LiveRun): boolean {
     // A followed trace can be replaced every second. With a longer round trip, the page would never finish loading one.
     if (info.executions?.isFollowing === true) return true;
-    return isFirstRun && info.kind === 'scenario' && compared === undefined;
+    return info.kind === 'scenario' && compared === undefined;
+  }
+
+  function requestsFor({ info, number, notes }: LiveRun, total: number): Request[] {
+    if (info.kind !== 'scenario') return liveRequests(number, total);
+    return isFirstRun ? firstRequests(number, total, notes) : runRequests(number, total);
   }
 
   async function postWithResponses(message: Complete, run: LiveRun): Promise<boolean> {
     const [startedFor, notes] = [page, run.notes];
-    const requests =
-      run.info.kind === 'scenario'
-        ? firstRequests(run.number, message.total, notes)
-        : liveRequests(run.number, message.total);
-    const prefetched = await responsesTo(channel, requests);
+    const prefetched = await responsesTo(channel, requestsFor(run, message.total));
     if (page !== startedFor) return false;
     // The story includes the events that have notes, so new notes make it stale.
     return channel.post(run.notes === notes ? { ...message, prefetched } : message);

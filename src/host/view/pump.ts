@@ -37,6 +37,8 @@ const BATCH_MS = 200;
 const FIRST_EVENTS = 2_000;
 /** Maximum number of unacknowledged messages. */
 const MAX_IN_FLIGHT = 3;
+/** `open`, `columns`, `annotations`, `complete` and `ghost`. */
+const SHORT_RUN_MESSAGES = 5;
 /** Minimum interval between progress messages. */
 const REPORT_MS = 100;
 
@@ -73,7 +75,7 @@ export function startPump(
 
   // Reread the feed for each message, because the run may have grown or been replaced.
   function drain(to: Page): void {
-    while (to === page && deferred === undefined && feed.run && to.inFlight < MAX_IN_FLIGHT) {
+    while (to === page && deferred === undefined && feed.run && to.inFlight < maxInFlight(feed.run)) {
       const message = nextMessage(to, feed.run, nowMs());
       if (!message) return;
       to.inFlight++;
@@ -128,6 +130,11 @@ export function startPump(
       subscription.dispose();
     },
   };
+}
+
+/** The messages of a short scenario need no acknowledgement in between, so they can be sent as one batch. */
+function maxInFlight({ info, trace }: LiveRun): number {
+  return info.kind === 'scenario' && trace.length <= FIRST_EVENTS ? SHORT_RUN_MESSAGES : MAX_IN_FLIGHT;
 }
 
 /** The send state of one instance of the page. */

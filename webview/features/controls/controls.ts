@@ -78,6 +78,7 @@ export function createControls(store: Store, transport: Transport, onLoad: () =>
       onSet(position) {
         dragged = undefined;
         version++;
+        if (control.isSwitch) previews.show(move(index, position), control.values.length);
         previews.stop();
         // The first one is in progress. A later position of the same control replaces one that still waits.
         unconfirmed = [...unconfirmed.filter((each, k) => k === 0 || each.control !== index), move(index, position)];

@@ -23,6 +23,8 @@ export function trackKey({ key, control, positions }: ControlTarget): string {
 
 export function createPreviews(transport: Transport): Previews {
   let cache = { key: '', runs: new Map<number, readonly HostMessage[]>() };
+  /** The latest cache of each control, so that the pointer can pass one control on its way to another. */
+  const caches: (typeof cache)[] = [];
   let wanted: { readonly target: ControlTarget; readonly count: number; readonly isShown: boolean } | undefined;
   let shown: readonly HostMessage[] | undefined;
   let isLoading = false;
@@ -41,7 +43,9 @@ export function createPreviews(transport: Transport): Previews {
 
   function want(target: ControlTarget, count: number, isShown: boolean): void {
     wanted = { target, count, isShown };
-    if (cache.key !== trackKey(target)) cache = { key: trackKey(target), runs: new Map() };
+    const known = caches[target.control];
+    cache = known?.key === trackKey(target) ? known : { key: trackKey(target), runs: new Map() };
+    caches[target.control] = cache;
     if (isShown) drawCurrent(target);
     if (!isLoading) void loadMissing();
   }

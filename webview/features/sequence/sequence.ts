@@ -24,6 +24,7 @@ import './sequence-view';
 import type { SequenceView } from './sequence-view';
 import { createStepMotion } from './step-motion';
 import type { UpdateMotion } from './step-motion';
+import { diagramInPage } from './page-diagram';
 
 export interface SequenceController {
   template(): TemplateResult;
@@ -176,7 +177,6 @@ export function createSequence(
     if (key === requestKey && !isOutside) return;
     requestKey = key;
     requestedStep = step;
-    isLoading = true;
     const events = Int32Array.from({ length: to - from }, (_, k) => eventOfRow(visible.rows, from + k));
     const wholeEvents = hiddenFrom === undefined ? undefined : shortStoryOf(store);
     const folds = [...(wholeEvents ?? events)].flatMap((event) => {
@@ -185,19 +185,24 @@ export function createSequence(
     });
     const lanes = { laneOrder: view.laneOrder, hiddenLanes: view.hiddenLanes, laneOwners: owners };
     const future = hiddenFrom === undefined ? {} : { hiddenFrom, showsResult: hasResult, wholeEvents };
-    transport
-      .request('sequence', { run: run.number, step, events, folds, story, clocks, viewPx, ...future, ...lanes })
-      .then(
-        (result) => {
-          const part =
-            result.authored?.truncated ??
-            (to - from < total ? { from: events[0]!, to: events.at(-1)! + 1 } : undefined);
-          const range = part && `Events ${grouped(part.from)}–${grouped(part.to - 1)}, around the current step`;
-          loaded = { ...result, run, rows: rowsIn(result), range: range ?? '', isQuestion: hiddenFrom !== undefined };
-          finish('');
-        },
-        (reason: unknown) => finish(store.run === run && reason instanceof Error ? reason.message : ''),
-      );
+    const request = { run: run.number, step, events, folds, story, clocks, viewPx, ...future, ...lanes };
+    const accept = (result: Requests['sequence']['result']): void => {
+      const part =
+        result.authored?.truncated ?? (to - from < total ? { from: events[0]!, to: events.at(-1)! + 1 } : undefined);
+      const range = part && `Events ${grouped(part.from)}–${grouped(part.to - 1)}, around the current step`;
+      loaded = { ...result, run, rows: rowsIn(result), range: range ?? '', isQuestion: hiddenFrom !== undefined };
+      problem = '';
+    };
+    const diagram = diagramInPage(run, request);
+    if (diagram !== undefined) return accept({ diagram });
+    isLoading = true;
+    transport.request('sequence', request).then(
+      (result) => {
+        accept(result);
+        finish('');
+      },
+      (reason: unknown) => finish(store.run === run && reason instanceof Error ? reason.message : ''),
+    );
   }
 
   function finish(error: string): void {

@@ -5,6 +5,8 @@
  */
 import type { HostMessage, Requests, ViewMessage } from '../../../src/rpc/messages';
 import { monitorHost } from './host-monitor';
+import { messagesIn } from '../../../src/rpc/page';
+import type { Packet } from '../../../src/rpc/page';
 
 interface VsCodeApi {
   postMessage(message: ViewMessage): void;
@@ -15,7 +17,7 @@ interface VsCodeApi {
 /** What the page has received before this bundle ran. */
 export interface PageStart {
   readonly api: VsCodeApi;
-  readonly messages: readonly HostMessage[];
+  readonly messages: readonly Packet[];
   readonly keys: readonly KeyboardEvent[];
 }
 
@@ -52,10 +54,10 @@ export function connect(
   const monitor = monitorHost(ping, onResponsiveChange);
 
   // Each buffered message gets its own microtask, so that an exception in one does not discard the others.
-  for (const message of messages) queueMicrotask(() => receive(message));
-  window.addEventListener('message', ({ data }: MessageEvent<HostMessage>) => {
+  for (const message of messages.flatMap(messagesIn)) queueMicrotask(() => receive(message));
+  window.addEventListener('message', ({ data }: MessageEvent<Packet>) => {
     monitor.messageReceived();
-    if (!isPreviewing || !RUN_MESSAGES.includes(data.type)) receive(data);
+    for (const message of messagesIn(data)) if (!isPreviewing || !RUN_MESSAGES.includes(message.type)) receive(message);
     if (pending.size > 0) monitor.expectMessage();
   });
 

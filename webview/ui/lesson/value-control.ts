@@ -56,8 +56,8 @@ function trackTemplate({ control: { values, own }, track }: ControlView): Templa
   return html`<div class="control-track">${cells}</div>`;
 }
 
-function switchTemplate({ control, id, position, onSet }: ControlView): TemplateResult {
-  return html`<div class="value-control is-switch" aria-busy="false">
+function switchTemplate({ control, id, position, onSet, onApproach }: ControlView): TemplateResult {
+  return html`<div class="value-control is-switch" aria-busy="false" @pointerenter=${onApproach} @focusin=${onApproach}>
     <label for=${id}><bdi>${control.label}</bdi></label>
     <div class="control-input"><input id=${id} type="checkbox" role="switch" .checked=${live(position === 1)}
       @change=${({ target }: Event) => onSet((target as HTMLInputElement).checked ? 1 : 0)} /></div>

@@ -1,10 +1,11 @@
 /** The editor groups of a window. As in VS Code, a tab gets its panel when it is first shown, and a hidden page is retained. */
-import type { HostMessage } from '../../../../src/rpc/messages';
 import type { Clock } from './clock';
 import { Page } from './page';
 import type { PageState } from './page';
 import { EventEmitter, TabInputCustom, ViewColumn } from './values';
 import type { TabInputText, Uri } from './values';
+import { messagesIn } from '../../../../src/rpc/page';
+import type { Packet } from '../../../../src/rpc/page';
 
 export interface Group {
   viewColumn: number;
@@ -40,9 +41,12 @@ export class Panel {
     cspSource: '',
     asWebviewUri: (uri: Uri): Uri => uri,
     onDidReceiveMessage: this.received.event,
-    postMessage: (message: HostMessage): Promise<boolean> => {
+    postMessage: (packet: Packet): Promise<boolean> => {
       const { page } = this;
-      this.clock.setTimeout(() => page === this.page && page?.receive(message), MESSAGE_MS);
+      this.clock.setTimeout(
+        () => page === this.page && messagesIn(packet).forEach((message) => page?.receive(message)),
+        MESSAGE_MS,
+      );
       return this.clock.call(() => page !== undefined);
     },
   };
