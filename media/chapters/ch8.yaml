@@ -102,7 +102,7 @@ scenarios:
     try: What does alice know if the second reply is lost too?
     buttons:
       - label: Lose the second reply
-        hint: Or point to the second reply, and click “Lose this message”.
+        hint: Or click the second reply, and select Lose.
         byHand: {}
         change: { also: { faults: [{ lose: { type: Reply, from: shop, to: alice, nth: 2 } }] } }
         verdict:
@@ -322,7 +322,7 @@ scenarios:
     try: How late is the audio if the retransmission is lost too?
     buttons:
       - label: Lose the retransmission
-        hint: Or point to the retransmission, and click “Lose this message”.
+        hint: Or click the retransmission, and select Lose.
         byHand: {}
         change: { also: { faults: [{ lose: { type: Retransmit, from: alice, to: bob, nth: 1 } }] } }
         verdict:
@@ -360,7 +360,7 @@ scenarios:
     try: Does bob play a frame that arrives 50 ms late?
     buttons:
       - label: Delay frame 3
-        hint: Or point to frame 3, click “Change…”, and select Delay.
+        hint: Or click frame 3, and select Delay in its menu of changes.
         byHand: { by: 31ms..200ms }
         change: { also: { faults: [{ delay: { type: Frame, from: alice, to: bob, nth: 3, by: 50ms } }] } }
         verdict:

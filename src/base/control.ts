@@ -69,6 +69,28 @@ export function movedText(controls: readonly Control[], positions: readonly numb
   return controls.flatMap((each, k) => (positions[k] === each.own ? [] : positionText(each, positions[k]!))).join('; ');
 }
 
+/** Identifies a control across the steps of a what-if, which can move its fault or its operation to another index. */
+export function controlKey({ label, path }: Control): string {
+  return JSON.stringify([label, path.filter((part) => typeof part === 'string')]);
+}
+
+/** A what-if may have changed the value, but the mark stays at the value of the `original` controls. */
+export function withOriginalMark(control: Control, original: readonly Control[]): Control {
+  const { values, own } = original.find((each) => controlKey(each) === controlKey(control)) ?? control;
+  return { ...control, own: control.values.indexOf(values[own]!) };
+}
+
+/** Explains each of the `original` controls that a what-if lacks. */
+export function removedControlTexts(original: readonly Control[], current: readonly Control[]): string[] {
+  const keys = current.map(controlKey);
+  return original.filter((control) => !keys.includes(controlKey(control))).map(removedControlText);
+}
+
+export function removedControlText({ label, path }: Control): string {
+  const item = path[0] === 'faults' ? 'fault' : path[0] === 'workload' ? 'operation' : 'value';
+  return `“${label}” is unavailable, because this what-if has removed its ${item}`;
+}
+
 /** Groups adjacent equal items. `to` is inclusive. */
 export function rangesOf<T>(items: readonly T[]): { readonly item: T; readonly from: number; readonly to: number }[] {
   const starts = [...items.keys()].filter((k) => k === 0 || items[k] !== items[k - 1]);

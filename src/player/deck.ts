@@ -213,7 +213,7 @@ export interface WhatIfBase {
   /** Only a changed run has these: its verdict, and the assumptions and limits that apply to it. */
   readonly verdict?: ResultBar;
   readonly remarks?: readonly string[];
-  /** The changes that are in effect. Absent after a control, which has its own words. */
+  /** The changes that are in effect. Absent after a control whose own words follow the earlier ones. */
   readonly summary?: string | undefined;
   /** The input of the menu of changes. A preview has none. */
   readonly setup?: ChangeSetup;
@@ -244,8 +244,7 @@ export interface WhatIfRequest extends Pick<WhatIfBase, 'writtenKind' | 'links'>
 export type WhatIfResponse = { readonly run: Run } | { readonly refusal: string };
 
 /** Requests the track of one control, with the other control at its position. */
-export interface TrackRequest extends Pick<WhatIfBase, 'writtenKind'> {
-  readonly scenario: string;
+export interface TrackRequest extends Pick<WhatIfRequest, 'scenario' | 'original' | 'writtenKind'> {
   readonly controls: readonly Control[];
   readonly positions: readonly number[];
   readonly control: number;

@@ -11,6 +11,8 @@ interface ControlSetting {
 export interface ControlsState extends ControlSetting {
   /** `own` is the position of the value in the file, or -1. */
   readonly controls: readonly Control[];
+  /** The reason for each control that the what-if lacks. */
+  readonly removed?: readonly string[];
 }
 
 export interface PreviewRequest {

@@ -20,7 +20,7 @@ export interface LessonText {
 
 export interface TaskButton {
   readonly label: string;
-  /** Names the gesture that makes the same change in the editor. */
+  /** Names the gesture that makes the same change by hand. */
   readonly hint?: string | undefined;
 }
 
@@ -39,11 +39,6 @@ export interface CellRef {
 }
 
 export type ExperimentRef = LessonExperimentRef | CellRef;
-
-/** Whether an experiment has its own text instead of the lesson's ending, and so does not finish the lesson. */
-export function replacesEnding(experiment: Pick<ExperimentRef, 'of'> | undefined): boolean {
-  return experiment?.of === 'choice' || experiment?.of === 'cell';
-}
 
 export interface ShownLesson extends LessonText {
   readonly buttons?: readonly TaskButton[];

@@ -172,7 +172,7 @@ describe('in the player', () => {
   test('before the question, Shift+C says why it opens no menu', async () => {
     const { page, menu, goToEnding } = await open(kind);
     await page.keyboard.press('Shift+C');
-    expect(await page.getByRole('alert').innerText()).toContain('step past the lesson’s question first');
+    expect(await page.getByRole('alert').innerText()).toContain('answer or skip the lesson’s question first');
     expect(await menu.count()).toBe(0);
     await goToEnding();
     expect(await page.getByRole('alert').count()).toBe(0);

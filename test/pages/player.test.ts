@@ -211,7 +211,9 @@ test('steps with taps and swipes on a phone, in the dark theme', { tags: 'slow' 
   await page.getByRole('button', { name: 'Change this step…' }).press('Enter');
   for (const name of ['the reply from the shop to alice', 'Deliver']) await page.getByRole('menuitem', { name }).tap();
   await page.getByRole('button', { name: 'Undo' }).waitFor();
-  expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toContain('alice gets the reply “charged”');
+  // The delivery is now the last step, which has the rule.
+  expect(await page.getByRole('status', { name: 'Caption' }).innerText()).toMatch(/^A timeout/);
+  expect(await page.getByRole('region', { name: 'Diagram' }).textContent()).not.toContain('lost');
 });
 
 test('the ending offers the menu of its last step', { tags: 'slow' }, async () => {

@@ -90,7 +90,7 @@ function notesTemplate({ bylines = [] }: Page): TemplateResult | typeof nothing 
 function headerTemplate(player: Player, progress: PlayerProgress, page: Page): TemplateResult {
   const { whatIf, pageIndex, deck } = player;
   if (whatIf !== undefined)
-    return html`<header class="p-head p-what-if ${player.isControlled ? 'p-controlled' : ''}">
+    return html`<header class="p-head p-what-if ${player.isControlled ? 'p-controlled' : ''} ${player.isChangedByHand ? 'p-by-hand' : ''}">
       <hgroup>
         ${page.lesson === undefined ? nothing : html`<p><b>${page.lesson.name}</b></p>`}
         <h1 class=${!player.isControlled && whatIf.title.length > LONG_TITLE_CHARS ? 'p-long' : ''}>${whatIf.title}</h1>

@@ -1,9 +1,7 @@
 /** The entry point of the exported player. If it cannot start, the file shows its handout. */
 import { render } from 'lit';
 import type { Deck } from '../../src/player/deck';
-import { NO_CHOICE } from '../../src/trace/stops';
-import { BACK_TO_SUMMARY } from '../ui/lesson/cell-run';
-import { BACK_TO_QUESTION } from '../ui/lesson/question';
+import { NEXT_LABELS } from '../ui/lesson/next-label';
 import { followFragment, updateFragment } from './address';
 import { exitOf } from './chapter/chapter-pages';
 import { loadDeck } from './embedded';
@@ -66,7 +64,7 @@ function start(deck: Deck): void {
     // An answer disables the choices, which would drop the focus.
     if (openChoice?.disabled === true) stepBar.next.focus();
     const nextName = nextNameOf(player);
-    const hasNext = nextName !== undefined || player.canMove(1);
+    const hasNext = player.ownPage === 'summary' || player.canMove(1);
     stepBar.show({ step, count, hasBack: player.canMove(-1), hasNext, nextName, time: player.time });
     showSliderMarks(player);
     layOutSide(root, player);
@@ -84,11 +82,12 @@ function start(deck: Deck): void {
   }
 }
 
-function nextNameOf(player: Player): string | undefined {
+function nextNameOf(player: Player): string {
   if (player.ownPage === 'summary') return exitOf(player).name;
-  if (player.shownChoice !== undefined && player.isAtEnding) return BACK_TO_QUESTION;
-  if (player.cell !== undefined && player.isAtEnding) return BACK_TO_SUMMARY;
-  return player.stop?.asked?.choice === NO_CHOICE ? 'Skip' : undefined;
+  const next = player.allowed?.next ?? 'stop';
+  if (next !== 'next-lesson' || !player.returnsToOriginal) return NEXT_LABELS[next];
+  if (player.exit !== 'next-lesson') return NEXT_LABELS[player.exit];
+  return player.page!.lesson === undefined ? 'Back to the original' : 'Back to the lesson';
 }
 
 document.documentElement.classList.add('p-live');

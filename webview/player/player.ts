@@ -2,8 +2,7 @@
 import { deepEqual } from '../../src/base/plain';
 import { MAX_PREVIEW_EVENTS } from '../../src/base/control';
 import type { Pair, SideIndex } from '../../src/base/pair';
-import { afterExperiment, afterUndo } from '../../src/base/undo-steps';
-import type { UndoStep } from '../../src/base/undo-steps';
+import { afterExperiment, afterUndo, hasOwnChanges, stepsToRestore } from '../../src/base/undo-steps';
 import type { Deck, Note, Page, Question, Run, WhatIfRequest } from '../../src/player/deck';
 import { changeRequestOf } from '../../src/player/run/change-menus';
 import type { Change } from '../../src/player/run/change-menus';
@@ -12,15 +11,15 @@ import type { ScaledRun } from '../../src/player/run/fit-run';
 import type { OpenRun } from '../../src/player/run/open-run';
 import { describeStep, scriptNote, scriptOf } from '../../src/player/run/script';
 import type { CellRun } from '../../src/player/summary';
-import { replacesEnding } from '../../src/rpc/lesson';
 import type { LessonExperimentRef } from '../../src/rpc/lesson';
+import { NOTHING_SEEN, afterKey, allowedAt, exitOf, runKindOf, seenAt } from '../../src/trace/reading';
+import type { Allowed, Exit, Reading, Seen } from '../../src/trace/reading';
 import {
   END_KEY,
   NO_CHOICE,
   adjacentStop,
   isResultStop,
   questionKey,
-  stopBeforeNextStep,
   stopOfCards,
   stopStepsOf,
   stopsOf,
@@ -35,7 +34,9 @@ import { simulate } from './embedded';
 import { measureScreen, storySizeOf } from './screen';
 import type { Screen } from './screen';
 import { createPageControls } from './what-if/page-controls';
-import type { ControlResult, PageControls } from './what-if/page-controls';
+import type { PageControls } from './what-if/page-controls';
+import { experimentStep, isControlled } from './what-if/steps';
+import type { Refusal, WhatIf } from './what-if/steps';
 import type { DiagramView } from '../../src/base/diagram-view';
 import { createViewChoices } from '../../src/player/view-choices';
 import type { ViewChoices } from '../../src/player/view-choices';
@@ -45,23 +46,6 @@ const LEGEND = -1;
 const CONTENTS = -2;
 /** The max number of steps of a run without stops for which the column reserves space. */
 const MAX_MEASURED_STEPS = 30;
-
-/** One step of a what-if, with the run after it. */
-interface WhatIf extends UndoStep<WhatIf> {
-  readonly run: Run;
-  /** Describes the changes that are in effect. */
-  readonly title: string;
-  /** The condition under which its only change is a remedy. */
-  readonly condition?: string | undefined;
-  /** The positions of the controls, if they have moved. */
-  readonly positions?: readonly number[];
-  /** Set if only the controls or a button of the task have made it. */
-  readonly isControlled?: boolean;
-  /** The experiment of the lesson with which it began. */
-  readonly experiment?: LessonExperimentRef | { readonly of: 'cell'; readonly cell: CellRun } | undefined;
-  /** The step of the original run at which the what-if began, or `Infinity` for the stop of its result. */
-  readonly from: number;
-}
 
 export type OwnPage = 'contents' | 'legend' | 'summary';
 
@@ -80,6 +64,10 @@ export class Player {
   /** The step that the diagram has reached on its way to `step`. Undefined while it is still. */
   reachedStep: number | undefined;
   #steps: readonly WhatIf[] = [];
+  /** The step of the original run at which the what-if began, or `Infinity` for the stop of its result. */
+  #from = 0;
+  /** The what-ifs that the reader has left, by the id of their page. *Undo* restores the last one. */
+  readonly #left = new Map<string, (readonly WhatIf[])[]>();
   /** The position of a dragged control, which becomes a step on release. */
   #dragged: WhatIf | undefined;
   readonly #actions = createActionQueue(() => this.#onChange());
@@ -93,6 +81,8 @@ export class Player {
   /** Which of the diagrams that Faultline added to study notes are in the contents, and are reached by stepping. */
   addedFilter: AddedFilter = 'all';
   readonly answers = new Map<Question, number>();
+  /** The ids of the lessons that the reader has finished. */
+  readonly finished = new Set<string>();
   readonly views: ViewChoices;
   deck: Deck;
   readonly #onChange: () => void;
@@ -100,8 +90,7 @@ export class Player {
   #opened = new WeakMap<Run, ScaledRun>();
   /** The controls of the visited pages, by the id of the page. */
   readonly #controls = new Map<string, PageControls>();
-  /** The ids of the pages whose own result the reader has seen. */
-  readonly #seenResults = new Set<string>();
+  readonly #seen = new Map<string, Seen>();
   readonly #continuesBurst = createBurstDetector();
 
   constructor(deck: Deck, onChange: () => void) {
@@ -120,7 +109,7 @@ export class Player {
 
   /** Whether a change is being computed, so that the run on screen is outdated. */
   get isPending(): boolean {
-    return this.#actions.isBusy || this.#controls.get(this.page?.id ?? '')?.isPending === true;
+    return this.#actions.isBusy && this.#dragged === undefined;
   }
 
   /** The name of a page that is not in the deck, which is also its URL fragment. */
@@ -210,55 +199,64 @@ export class Player {
 
   /** The argument of `goTo` that restores the position in the original run. */
   get originalStep(): number {
-    return this.whatIf?.from ?? (this.isAtResult ? Infinity : this.step);
+    if (this.whatIf !== undefined) return this.#from;
+    return this.isAtResult ? Infinity : this.step;
   }
 
-  /** The controls are offered in the original run and in their own what-if. A lesson has them only at its ending. */
+  /** Undefined on a page without a run. */
+  get allowed(): Allowed | undefined {
+    return this.open && allowedAt(this.#scriptOf(this.open), this.#reading);
+  }
+
+  /** The experiment with which the what-if began decides where it returns to, also after further changes. */
+  get exit(): Exit {
+    return exitOf(runKindOf(this.whatIf !== undefined, this.#steps[0]?.experiment));
+  }
+
+  /** Whether *Next* ends the what-if instead of leaving the page. The controls are part of an ending, so it passes them. */
+  get returnsToOriginal(): boolean {
+    if (this.whatIf === undefined) return false;
+    return this.exit !== 'next-lesson' || this.isChangedByHand || !this.#hasNeighbour(1);
+  }
+
+  /** A track reveals the outcome, so a page with a question has its controls only at its ending. */
   get controls(): PageControls | undefined {
-    const { page, whatIf } = this;
-    const base = page?.run?.whatIf;
-    if (page === undefined || base?.controls === undefined || this.openQuestionOf(page)) return undefined;
-    const waitsForEnding = page.lesson !== undefined || page.run!.questions.length > 0;
-    if ((waitsForEnding && !this.isAtEnding) || (whatIf !== undefined && !this.isControlled)) return undefined;
+    const { page } = this;
+    if (page?.run?.whatIf?.controls === undefined) return undefined;
+    if (page.run.questions.length > 0 && !this.isAtEnding) return undefined;
     const controls =
       this.#controls.get(page.id) ??
       createPageControls({
-        scenario: base.scenario,
-        writtenKind: base.writtenKind,
-        panels: base.panels,
-        controls: base.controls,
+        original: page.run,
         hasPreviews: this.open!.trace.length <= MAX_PREVIEW_EVENTS,
-        onResult: (result) => this.#showControlled(result),
+        actions: this.#actions,
+        steps: () => this.#steps,
+        show: (steps, dragged) => this.#showEnding(steps, dragged),
+        refuse: (refusal) => this.refuse(refusal),
         onChange: this.#onChange,
       });
     this.#controls.set(page.id, controls);
     return controls;
   }
 
-  /** Whether there is a what-if, and only the controls or a button of the task have made it. */
+  /** Whether a control or a button of the task has made the last change, and so must stay under the pointer. */
   get isControlled(): boolean {
-    return this.whatIf?.isControlled === true;
+    return this.whatIf !== undefined && isControlled(this.whatIf);
   }
 
-  /** The index of the choice whose run is shown without a further change. */
-  get shownChoice(): number | undefined {
-    const experiment = this.whatIf?.experiment;
-    return experiment?.of === 'choice' && this.#steps.length === 1 ? experiment.index : undefined;
+  get isChangedByHand(): boolean {
+    return !this.#steps.every(isControlled);
+  }
+
+  /** Whether *Undo* restores changes by hand that the reader has left. */
+  get canRestore(): boolean {
+    return hasOwnChanges(this.#restorable.at(-1) ?? []);
   }
 
   /** The cell of the summary with whose run the what-if began. */
   get cell(): CellRun | undefined {
-    const experiment = this.whatIf?.experiment;
+    const experiment = this.#steps[0]?.experiment;
     return experiment?.of === 'cell' ? experiment.cell : undefined;
-  }
-
-  /** Whether the run of a choice or a cell is shown without a further change. */
-  get replacesEnding(): boolean {
-    return replacesEnding(this.whatIf?.experiment) && this.#steps.length === 1;
-  }
-
-  get hasSeenResult(): boolean {
-    return this.page !== undefined && this.#seenResults.has(this.page.id);
   }
 
   /** The contents, or the only page. */
@@ -281,7 +279,7 @@ export class Player {
 
   /** Returns the step that shows a note of the current run. */
   stepOfNote(note: Note): number {
-    return scriptNote(this.open!, note, this.#hasRule).step;
+    return scriptNote(this.open!, note, this.page?.lesson !== undefined).step;
   }
 
   /** Returns undefined if this deck has no such page. */
@@ -318,7 +316,8 @@ export class Player {
   /** Shows a page of the deck, by default at its own first step. */
   showPage(pageIndex: number, step?: number, key?: string): void {
     if (pageIndex !== this.pageIndex) this.#prefersMessages = false;
-    for (const controls of this.#controls.values()) controls.reset();
+    this.#storeWhatIf();
+    for (const controls of this.#controls.values()) controls.cancel();
     this.#actions.clear();
     closeChangeMenu();
     [this.pageIndex, this.#steps, this.#dragged] = [pageIndex, [], undefined];
@@ -334,7 +333,7 @@ export class Player {
     this.dialog = this.refusal = this.comparedSide = undefined;
     for (const question of open?.run.questions ?? [])
       if (open!.stepOfQuestion(question) < this.step || key === END_KEY) this.#skip(question);
-    this.#recordResult();
+    if (open !== undefined) this.#seen.set(this.page!.id, seenAt(this.#scriptOf(open), this.#reading));
     this.#onChange();
   }
 
@@ -344,22 +343,15 @@ export class Player {
   }
 
   moveOneStep(by: 1 | -1): void {
-    const { open, stop } = this;
-    if (by < 0 && this.isAtResult) return this.#move(by, { step: this.step });
-    const inStep = open && by > 0 ? stopBeforeNextStep(this.#scriptOf(open), stop!) : undefined;
-    this.#move(by, inStep ?? this.#stepBeside(by) ?? this.#stopBeside(by));
+    if (by > 0) return this.#moveForward('step');
+    this.#moveBack(this.isAtResult ? { step: this.step } : (this.#stepBeside(-1) ?? this.#stopBeside(-1)));
   }
 
   /** *Next* and *Back*. */
   moveOneStop(by: 1 | -1): void {
-    const target = this.#stopBeside(by);
-    if (by < 0) return this.#move(by, target);
-    const isAsking = this.page?.lesson !== undefined && this.stop?.asked?.choice === NO_CHOICE;
-    if (this.#continuesBurst() && isAsking) return finishMotion();
-    if (this.#isPairNext) return this.compare(1);
-    if (target?.step === this.step && this.question === undefined) finishMotion();
-    else requestMotion();
-    this.#move(by, target);
+    if (by < 0) this.#moveBack(this.#stopBeside(-1));
+    else if (this.#isPairNext) this.compare(1);
+    else this.#moveForward(this.#continuesBurst() && this.page?.lesson !== undefined ? 'burst' : 'next');
   }
 
   /** A click on the diagram neither leaves the page nor ends its what-if. */
@@ -443,17 +435,11 @@ export class Player {
       const { run } = response;
       const only = this.whatIf === undefined ? change : undefined;
       const title = only?.action ?? `What-if: ${run.whatIf!.summary}`;
-      const step = {
-        run,
-        title,
-        condition: only?.result,
-        experiment: this.whatIf?.experiment,
-        from: this.originalStep,
-      };
-      this.#setSteps([...this.#steps, step]);
+      const staysAtRule = this.allowed!.rule;
+      this.#setSteps([...this.#steps, { run, title, condition: only?.result }]);
       // Only the diagram shows what happens to a message or a node.
       if (change.action === undefined) this.#prefersMessages = true;
-      this.goTo(stepOfChange(this.open!, request.gesture));
+      this.goTo(staysAtRule ? Infinity : stepOfChange(this.open!, request.gesture));
     });
   }
 
@@ -468,16 +454,12 @@ export class Player {
     const cell = this.cellRunOf(id);
     if (cell === undefined) return;
     const pageIndex = this.deck.pages.findIndex((page) => page.id === cell.lesson);
-    const { scenario, writtenKind, panels } = this.deck.pages[pageIndex]!.run!.whatIf!;
     this.#actions.add(async (isCurrent) => {
-      const response = await simulate({ scenario, writtenKind, panels, gesture: cell.gesture });
+      const step = await experimentStep(this.deck.pages[pageIndex]!.run!, cell, { of: 'cell', cell });
       if (!isCurrent()) return;
-      if ('refusal' in response) return this.refuse(response);
-      this.pageIndex = pageIndex;
-      this.#setSteps([
-        { run: response.run, title: `What-if: ${cell.label}`, from: 0, experiment: { of: 'cell', cell } },
-      ]);
-      this.goTo(Infinity);
+      if ('refusal' in step) return this.refuse(step);
+      [this.pageIndex, this.step] = [pageIndex, 0];
+      this.#showEnding([step]);
     });
   }
 
@@ -485,22 +467,11 @@ export class Player {
   showExperiment(ref: LessonExperimentRef): void {
     const page = this.page!;
     const { buttons, choices } = page.experiments!;
-    const { label, gesture } = (ref.of === 'task' ? buttons : choices)[ref.index]!;
-    const { scenario, writtenKind, panels } = page.run!.whatIf!;
     this.#actions.add(async (isCurrent) => {
-      const response = await simulate({ scenario, writtenKind, panels, gesture });
+      const step = await experimentStep(page.run!, (ref.of === 'task' ? buttons : choices)[ref.index]!, ref);
       if (!isCurrent()) return;
-      if ('refusal' in response) return this.refuse(response);
-      const step: WhatIf = {
-        run: response.run,
-        title: `What-if: ${label}`,
-        from: this.originalStep,
-        experiment: ref,
-        isControlled: ref.of === 'task',
-        ...(gesture.do === 'set-controls' && { isControl: true, positions: gesture.positions }),
-      };
-      this.#setSteps(afterExperiment(this.#steps, step));
-      this.goTo(Infinity);
+      if ('refusal' in step) return this.refuse(step);
+      this.#showEnding(afterExperiment(this.#steps, step));
     });
   }
 
@@ -515,9 +486,13 @@ export class Player {
 
   /** The run of a choice returns to its question, and that of a cell to the summary. */
   leaveWhatIf(): void {
-    if (this.whatIf?.experiment?.of === 'choice') this.#showQuestion(this.pageIndex, this.page!.run!.questions[0]!);
-    else if (this.cell !== undefined) this.showPage(this.indexOf('summary')!);
-    else this.showPage(this.pageIndex, this.originalStep);
+    this.#returnTo(this.exit, this.originalStep);
+  }
+
+  /** Forgets the answers, the finished lessons and the what-ifs. */
+  startOver(): void {
+    for (const state of [this.answers, this.finished, this.#seen, this.#left]) state.clear();
+    this.showPage(this.home);
   }
 
   /** Keeps the position and the answers. A timeline is drawn at export, so its notes stay. */
@@ -544,7 +519,7 @@ export class Player {
     this.#onChange();
   }
 
-  refuse({ refusal }: { readonly refusal: string }): void {
+  refuse({ refusal }: Refusal): void {
     this.refusal = refusal;
     this.#onChange();
   }
@@ -556,26 +531,51 @@ export class Player {
     return this.isAtEnding && this.comparedSide === undefined && this.pairedFailure === page;
   }
 
-  #setSteps(steps: readonly WhatIf[]): void {
-    [this.#steps, this.#dragged] = [steps, undefined];
-    this.#controls.get(this.page!.id)?.reset(this.whatIf?.positions);
+  get #reading(): Reading {
+    const { page, step, count, whatIf } = this;
+    return {
+      place: { step: Math.min(step, count - 1), key: this.#key },
+      run: runKindOf(whatIf !== undefined, whatIf?.experiment),
+      seen: this.#seen.get(page!.id) ?? NOTHING_SEEN,
+    };
+  }
+
+  get #restorable(): (readonly WhatIf[])[] {
+    if (this.whatIf !== undefined || this.allowed?.changes !== true) return [];
+    return this.#left.get(this.page!.id) ?? [];
+  }
+
+  /** The run of a choice or a cell is no change of the reader, but it may have replaced one. */
+  #storeWhatIf(): void {
+    const steps = this.exit === 'next-lesson' ? this.#steps : stepsToRestore(this.#steps);
+    if (steps.length === 0 || this.whatIf?.experiment?.of === 'cell') return;
+    const { id } = this.page!;
+    this.#left.set(id, [...(this.#left.get(id) ?? []), steps]);
+  }
+
+  #setSteps(steps: readonly WhatIf[], dragged?: WhatIf): void {
+    [this.#from, this.#steps, this.#dragged] = [this.originalStep, steps, dragged];
     removeChangeMarker();
   }
 
-  #undoStep(): void {
-    if (this.whatIf === undefined) return;
-    const steps = afterUndo(this.#steps);
-    if (steps.length === 0) return this.leaveWhatIf();
-    this.#setSteps(steps);
+  #showEnding(steps: readonly WhatIf[], dragged?: WhatIf): void {
+    this.#setSteps(steps, dragged);
     this.goTo(Infinity);
   }
 
-  /** An open question hides the result again, also if the reader has seen it earlier. */
-  #recordResult(): void {
-    const { page } = this;
-    if (page?.experiments === undefined || this.whatIf !== undefined) return;
-    if (this.openQuestionOf(page) !== undefined) this.#seenResults.delete(page.id);
-    else if (this.stop!.showsResult) this.#seenResults.add(page.id);
+  #undoStep(): void {
+    const steps = this.whatIf === undefined ? this.#restorable.pop() : afterUndo(this.#steps);
+    if (steps === undefined) return;
+    if (steps.length > 0) return this.#showEnding(steps);
+    const { exit, originalStep } = this;
+    this.#setSteps([]);
+    this.#returnTo(exit, originalStep);
+  }
+
+  #returnTo(exit: Exit, step: number): void {
+    if (exit === 'question') this.#showQuestion(this.pageIndex, this.page!.run!.questions[0]!);
+    else if (exit === 'summary') this.showPage(this.indexOf('summary')!);
+    else this.showPage(this.pageIndex, step);
   }
 
   #skip(question: Question): void {
@@ -592,34 +592,37 @@ export class Player {
     return step >= 0 && step < this.count ? { step } : undefined;
   }
 
-  /** Goes to `target`, or else leaves the run. The controls are part of an ending, so *Next* passes them. */
-  #move(by: 1 | -1, target: Place | undefined): void {
-    if (by < 0 && this.comparedSide !== undefined) return this.compare(undefined);
-    if (!this.canMove(by)) return;
-    const leavesPage = this.#hasNeighbour(by) && (this.whatIf === undefined || this.isControlled);
-    const asked = this.stop?.asked;
-    if (by > 0 && asked !== undefined) this.#skip(asked.question);
-    if (target !== undefined) this.goTo(target.step, target.key);
-    else if (leavesPage) this.showPage(this.#neighbour(by), by > 0 ? undefined : Infinity);
-    else this.leaveWhatIf();
+  #moveForward(key: Parameters<typeof afterKey>[2]): void {
+    const { open, step } = this;
+    if (open === undefined) return step + 1 < this.count ? this.goTo(step + 1) : this.#leaveRun();
+    const result = afterKey(this.#scriptOf(open), this.#reading, key);
+    if (result.is === 'wait') return finishMotion();
+    if (result.is === 'exit') return this.#leaveRun();
+    const keepsPicture = result.to.step === step && this.question === undefined;
+    if (key !== 'step') (keepsPicture ? finishMotion : requestMotion)();
+    if (result.skipped !== undefined) this.#skip(result.skipped);
+    this.goTo(result.to.step, result.to.key);
+  }
+
+  #leaveRun(): void {
+    if (this.returnsToOriginal) this.leaveWhatIf();
+    else if (this.#hasNeighbour(1)) this.showPage(this.#neighbour(1));
+  }
+
+  /** An unread page opens at its start, because its ending would reveal the answer and finish the lesson. */
+  #moveBack(target: Place | undefined): void {
+    if (this.comparedSide !== undefined) return this.compare(undefined);
+    if (target !== undefined) return this.goTo(target.step, target.key);
+    if (!this.canMove(-1)) return;
+    const previous = this.deck.pages[this.#neighbour(-1)];
+    const isUnfinished = previous?.lesson !== undefined && !this.finished.has(previous.id);
+    const isUnread = isUnfinished || this.openQuestionOf(previous) !== undefined;
+    this.showPage(this.#neighbour(-1), isUnread ? undefined : Infinity);
   }
 
   #hasNeighbour(by: 1 | -1): boolean {
     const index = this.#neighbour(by);
     return index >= this.home && index < this.deck.pages.length + (this.deck.isChapter ? 1 : 0);
-  }
-
-  /** The last step shows the whole run. */
-  #showControlled({ text, positions, response }: ControlResult): void {
-    if (response !== undefined && 'refusal' in response) return this.refuse(response);
-    const title = `What-if: ${text || 'no change'}`;
-    // The layout of a what-if stays while a drag passes the scenario's own value.
-    const run = response?.run ?? { ...this.page!.run!, questions: [] };
-    const step: WhatIf = { run, title, positions, isControl: true, isControlled: true, from: this.originalStep };
-    if (this.controls?.isDragging) this.#dragged = step;
-    else if (response === undefined) this.#setSteps([]);
-    else this.#setSteps(this.#steps.at(-1)?.title === title ? this.#steps : [...this.#steps, step]);
-    this.goTo(Infinity);
   }
 
   /** Returns the index of the next or previous page that is not skipped. It may be outside the deck. */
@@ -629,16 +632,11 @@ export class Player {
     return index;
   }
 
-  /** A what-if has no written text. A rule is not about one run, so it stays while the controls test it. */
+  /** A what-if has no written text. A rule is not about one run, so it stays. */
   #scriptOf(open: OpenRun): Script<Note, Question> {
     const { page, answers, whatIf } = this;
-    const isLesson = page?.lesson !== undefined && whatIf === undefined;
-    return scriptOf(open, { answers, isLesson, hasEnding: this.#hasRule });
-  }
-
-  get #hasRule(): boolean {
-    if (this.page?.lesson === undefined) return false;
-    return this.whatIf === undefined || this.isControlled || this.replacesEnding;
+    const hasEnding = page?.lesson !== undefined;
+    return scriptOf(open, { answers, isLesson: hasEnding && whatIf === undefined, hasEnding });
   }
 
   #layOut(run: Run): ScaledRun {

@@ -9,11 +9,19 @@ import type { TrackRequest } from '../deck';
 import { MAX_RUN_EVENTS } from './embed-run';
 import { observeOriginal } from './what-if';
 
-export function runTrack({ scenario, writtenKind, controls, positions, control }: TrackRequest): ControlTrack {
+export function runTrack({
+  scenario,
+  original = scenario,
+  writtenKind,
+  controls,
+  positions,
+  control,
+}: TrackRequest): ControlTrack {
   const opened = openDraft(scenario, MODELS);
+  const first = original === scenario ? opened : openDraft(original, MODELS);
   const { values } = controls[control]!;
-  if (!opened.ok) return values.map(() => 'invalid');
-  const baseline = baselineOf({ ...observeOriginal(opened.draft), writtenKind });
+  if (!opened.ok || !first.ok) return values.map(() => 'invalid');
+  const baseline = baselineOf({ ...observeOriginal(first.draft), writtenKind });
   return values.map((_, position) => {
     const draft = draftAt(opened.draft, controls, positions.with(control, position));
     const { result, events } = draft === undefined ? CANNOT_RUN : runToEnd(judgePosition(draft.scenario, baseline));

@@ -184,8 +184,8 @@ function whatIfBaseOf(draft: Draft, trace: Trace, report: WhyReport): WhatIfBase
   const changes = report.violation ? report.remedies.changes : report.safeguards;
   const { controls, panels } = draft.scenario;
   return {
-    // The expectations name the consistency properties that the outcome reports.
-    scenario: whatIfText(draft, 'What-if'),
+    // The expectations name the consistency properties that the outcome reports. An edit updates the controls.
+    scenario: whatIfText(draft, 'What-if', ['controls']),
     setup: changeSetupOf(draft.scenario.world),
     writtenKind: writtenVerdict(draft.scenario, trace)?.kind,
     controls,

@@ -20,7 +20,7 @@ import { judgeFinished } from '../../why/outcome/position';
 import { withOutcome, withVerdict } from '../../why/outcome/ring';
 import { stateOutcome } from '../../why/outcome/wording';
 import { runSections } from '../../why/run-sections';
-import { describeWhatIf } from '../../why/setup/describe-change';
+import { stepSummary } from '../../why/setup/step-summary';
 import { stepsOf } from '../../why/steps';
 import type { WhatIfRequest, WhatIfResponse } from '../deck';
 import { MAX_RUN_EVENTS, PageError, embedRun } from './embed-run';
@@ -45,7 +45,7 @@ export function runWhatIf({
     if (!opened.ok) return { refusal: opened.message };
     if (!first.ok) return { refusal: first.message };
     const before = { ...observeOriginal(first.draft), writtenKind };
-    const shown = first === opened ? before : runWithinBudget(opened.draft.scenario);
+    const shown = first === opened || gesture.do === 'set-controls' ? before : runWithinBudget(opened.draft.scenario);
     const edited = editScenario(opened.draft, gesture, shown.trace);
     if (!edited.ok) return { refusal: edited.message };
     const changed = extendedTo(edited.draft, gestureUs(gesture));
@@ -54,27 +54,27 @@ export function runWhatIf({
     const after = runWithinBudget({ ...draft.scenario, ...(panels && { panels }) });
     const { world } = after;
     if (world.over?.reason === 'error') return { refusal: 'the model does not support this change' };
+    // As in the editor, the events of the lesson's notes stay in the story.
+    const noted = links.map(({ at }) => (at === undefined ? -1 : find(after.trace, at))).filter((event) => event >= 0);
     if (isPreview === true) {
       const { bar } = runToEnd(
         judgeFinished({ scenario: after.scenario, trace: after.trace, longer }, baselineOf(before)),
       );
       const trace = withVerdict(after.trace, bar);
-      const { run } = embedRun(trace, stepsOf(trace, []));
+      const { run } = embedRun(trace, stepsOf(trace, noted));
       return { run: { ...run, whatIf: { scenario: draft.text, verdict: bar, settings: [] } } };
     }
     const outcome = stateOutcome(runToEnd(runOutcome(createLab(after.scenario, after.trace), before)));
     const trace = withOutcome(after.trace, outcome);
-    // As in the editor, the events of the lesson's notes stay in the story.
-    const noted = links.map(({ at }) => (at === undefined ? -1 : find(trace, at))).filter((event) => event >= 0);
     const { run, omissions } = embedRun(trace, stepsOf(trace, noted));
     const { assumptions, bar } = outcome;
     const remarks = [...assumptions, ...omissions];
     const sections = runSections(after.scenario, trace);
-    const summary = gesture.do === 'set-controls' ? undefined : describeWhatIf(first.draft, draft);
+    const summary = stepSummary(first.draft, draft, gesture);
     const setup = changeSetupOf(draft.scenario.world);
-    return {
-      run: { ...run, sections, whatIf: { scenario: draft.text, verdict: bar!, remarks, summary, setup, settings: [] } },
-    };
+    const { controls } = draft.scenario;
+    const whatIf = { scenario: draft.text, verdict: bar!, remarks, summary, setup, controls, settings: [] };
+    return { run: { ...run, sections, whatIf } };
   } catch (error) {
     if (error instanceof PageError) return { refusal: error.message };
     throw error;

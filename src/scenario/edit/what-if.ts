@@ -23,11 +23,12 @@ export function selfContained(draft: Draft): Draft {
   return opened?.ok ? opened.draft : draft;
 }
 
-/** Returns a text with the same run and the same expectations as the draft, under another title. */
-export function whatIfText(draft: Draft, title: string): string {
+/** Returns a text with the same run and the same expectations as the draft, under another title. `kept` names further sections. */
+export function whatIfText(draft: Draft, title: string, kept: readonly string[] = []): string {
+  const omitted = ABOUT_THE_ORIGINAL.filter((key) => !kept.includes(key));
   const rest =
-    withoutSections(selfContainedText(draft), ABOUT_THE_ORIGINAL) ??
-    withoutSections(standaloneText(draft.text, draft.files)!, ABOUT_THE_ORIGINAL)!;
+    withoutSections(selfContainedText(draft), omitted) ??
+    withoutSections(standaloneText(draft.text, draft.files)!, omitted)!;
   return `faultline: 1\ntitle: ${JSON.stringify(title)}\n${rest.replace(LEADING_COMMENT, '')}`;
 }
 

@@ -7,7 +7,7 @@ import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
 import { setHidden } from '../../ui/part';
 import type { Part } from '../../ui/part';
-import { controlTemplate, legendTemplate } from '../../ui/lesson/value-control';
+import { controlTemplate, legendTemplate, removedControlTemplate } from '../../ui/lesson/value-control';
 import type { ControlView } from '../../ui/lesson/value-control';
 import { createPreviews, trackKey } from './previews';
 
@@ -56,7 +56,7 @@ export function createControls(store: Store, transport: Transport, onLoad: () =>
     const views = state.controls.map(viewOf);
     // The legend can wrap, so it is above the controls, where that does not move them.
     render(
-      html`${legendTemplate(views.map(({ control }, k) => (control.isSwitch ? undefined : tracks[k]?.track)))}${views.map(controlTemplate)}`,
+      html`${legendTemplate(views.map(({ control }, k) => (control.isSwitch ? undefined : tracks[k]?.track)))}${views.map(controlTemplate)}${state.removed?.map(removedControlTemplate)}`,
       element,
     );
   }

@@ -2,9 +2,9 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { LessonExperimentRef } from '../../../src/rpc/lesson';
+import { NOTHING_SEEN } from '../../../src/trace/reading';
 import type { Transport } from '../../store/host/transport';
-import { isAtRule } from '../../store/steps/lesson';
-import { showsResult } from '../../store/steps/stops';
+import { allowedNow, seenNow } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 import { BACK_TO_SUMMARY } from '../../ui/lesson/cell-run';
@@ -26,8 +26,7 @@ export interface Experiments {
 }
 
 export function createExperiments(store: Store, transport: Transport, visit: FirstVisit): Experiments {
-  let hasSeenResult = false;
-  let hasSeenTask = false;
+  let seen = NOTHING_SEEN;
   /** Whether the reader has left a first visit for the run of a choice. */
   let wasVisiting = false;
   /** The reader's position outside the runs of the summary's cells. */
@@ -44,7 +43,10 @@ export function createExperiments(store: Store, transport: Transport, visit: Fir
         return html`<div class="task-dock">${runLink(BACK_TO_QUESTION, returnToQuestion)}</div>`;
       if (run.info.experiment?.of === 'cell')
         return html`<div class="task-dock">${runLink(BACK_TO_SUMMARY, () => transport.send({ type: 'openNext' }))}</div>`;
-      return isDoingTask(run) ? html`<div class="task-dock">${task(run)}</div>` : nothing;
+      const hasButtons = (run.info.lesson?.buttons ?? []).length > 0;
+      return hasButtons && allowedNow(store, run, seen).dockedTask
+        ? html`<div class="task-dock">${task(run)}</div>`
+        : nothing;
     },
     endingLinks(run) {
       const { question, answer } = run;
@@ -57,23 +59,17 @@ export function createExperiments(store: Store, transport: Transport, visit: Fir
   function task({ info: { lesson, experiment, hasControls } }: Run): Template {
     const buttons = lesson?.buttons ?? [];
     if (lesson === undefined || (hasControls !== true && buttons.length === 0)) return nothing;
-    const hint = buttons.find((button) => button.hint !== undefined)?.hint;
     const row = taskButtons(buttons, experiment?.of === 'task' ? experiment.index : undefined, {
       show: (index) => show({ of: 'task', index }),
       undo: () => transport.send({ type: 'whatIf', what: 'endExperiment' }),
     });
-    return html`${taskTemplate(lesson.ending)}${row}${hint === undefined ? nothing : html`<p class="task-hint">${hint}</p>`}`;
+    return html`${taskTemplate(lesson.ending)}${row}`;
   }
 
-  /** A gesture needs an earlier step, which the reader selects in the diagram. *Back* selects a stop instead. */
-  function isDoingTask({ info, seenBy }: Run): boolean {
-    if (!hasSeenTask || seenBy !== undefined || (info.lesson?.buttons ?? []).length === 0) return false;
-    return info.isWhatIf === true || store.view.stop === undefined;
-  }
-
-  function choiceRuns({ info, answer }: Run): ChoiceRuns | undefined {
+  function choiceRuns(run: Run): ChoiceRuns | undefined {
+    const { info, answer } = run;
     const indices = info.lesson?.choiceRuns?.indices;
-    if (indices === undefined || answer === undefined || !hasSeenResult) return undefined;
+    if (indices === undefined || answer === undefined || !allowedNow(store, run, seen).choiceRuns) return undefined;
     return {
       indices,
       show(index) {
@@ -98,10 +94,7 @@ export function createExperiments(store: Store, transport: Transport, visit: Fir
     const { run } = store;
     if (run?.info.lesson === undefined || run.info.experiment?.of === 'cell') return;
     if (run === previous) ownPlace = { event: store.step, key: store.view.stop };
-    hasSeenTask ||= isAtRule(store) || run.info.experiment?.of === 'task';
-    // An open question hides the result again, also if the reader has seen it on an earlier visit.
-    const isAsking = run.visit?.limit !== undefined;
-    hasSeenResult = !isAsking && (hasSeenResult || showsResult(store, run));
+    seen = seenNow(store, run, seen);
   }
 
   /** An experiment opens at its result. The run of a choice returns to its question, also by *Undo*. */
@@ -115,7 +108,7 @@ export function createExperiments(store: Store, transport: Transport, visit: Fir
     if (left?.of === 'cell' && run.info.isWhatIf !== true) return store.goToStop(ownPlace?.event ?? 0, ownPlace?.key);
     // A new visit asks the question again.
     if (left?.of !== 'choice' || run.question === undefined || run.visit !== undefined) return;
-    hasSeenResult = true;
+    seen = { ...seen, result: true };
     visit.returnToQuestion(left.answer, wasVisiting);
   }
 }

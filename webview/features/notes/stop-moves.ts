@@ -1,8 +1,7 @@
 /** The actions of *Next*, *Skip* and *Back*. */
-import { replacesEnding } from '../../../src/rpc/lesson';
-import { END_KEY, NO_CHOICE } from '../../../src/trace/stops';
+import type { Exit } from '../../../src/trace/reading';
 import type { Transport } from '../../store/host/transport';
-import { currentStop, moveOneStop } from '../../store/steps/stops';
+import { allowedNow, moveOneStop, resultOfKey } from '../../store/steps/stops';
 import type { Store } from '../../store/store';
 import { createBurstDetector } from '../../ui/lesson/burst';
 import { finishMotion, requestMotion } from '../../ui/motion';
@@ -23,23 +22,25 @@ export function createStopMoves(
   onMove: () => void,
 ): StopMoves {
   const continuesBurst = createBurstDetector();
+  const exits: Record<Exit, () => void> = {
+    summary: () => transport.send({ type: 'openNext' }),
+    question: () => transport.send({ type: 'showExperiment' }),
+    'next-lesson': () => next.title !== undefined && next.open(),
+  };
   return {
     forward() {
       const { run } = store;
       if (run === undefined) return;
-      const { key, asked } = currentStop(store, run);
-      const { experiment } = run.info;
-      if (key === END_KEY && experiment?.of === 'cell') return transport.send({ type: 'openNext' });
-      if (key === END_KEY && experiment?.of === 'choice') return transport.send({ type: 'showExperiment' });
-      if (key === END_KEY) return next.title === undefined ? undefined : next.open();
-      if (continuesBurst() && asked?.choice === NO_CHOICE) return finishMotion();
-      if (asked !== undefined) visit.skip();
+      const result = resultOfKey(store, run, continuesBurst() ? 'burst' : 'next');
+      if (result.is === 'exit') return exits[result.to]();
+      if (result.is === 'wait') return finishMotion();
+      if (result.skipped !== undefined) visit.skip();
       const shownEvent = store.endOf(store.step);
       moveOneStop(store, run, 1);
       if (store.endOf(store.step) !== shownEvent) requestMotion();
       else finishMotion();
       // From the steps alone, the host cannot distinguish this move from a jump to the end.
-      if (currentStop(store, run).key === END_KEY && !replacesEnding(experiment)) transport.send({ type: 'readToEnd' });
+      if (allowedNow(store, run).next === 'next-lesson') transport.send({ type: 'readToEnd' });
       onMove();
     },
     back() {

@@ -4,7 +4,6 @@
  */
 import { createDigest } from '../../../src/base/hash';
 import type { Page, Question } from '../../../src/player/deck';
-import { replacesEnding } from '../../../src/rpc/lesson';
 import { NO_CHOICE } from '../../../src/trace/stops';
 import type { Player } from '../player';
 
@@ -20,7 +19,7 @@ export interface PlayerProgress {
 
 /** Call before the first page is shown. */
 export function restoreProgress(player: Player): PlayerProgress {
-  const { deck, answers } = player;
+  const { deck, answers, finished } = player;
   const pages = [...deck.pages, ...(deck.formerPages ?? []).map(({ page }) => page)];
   // The title identifies a deck, so that a new export or a moved file keeps its progress.
   const keyOf = (page: Page, item: string): string =>
@@ -30,7 +29,7 @@ export function restoreProgress(player: Player): PlayerProgress {
   const questions = pages.flatMap((page) =>
     (page.run?.questions ?? []).map((question) => ({ question, key: keyOf(page, identityOf(question)) })),
   );
-  const finished = new Set(pages.filter((page) => read(finishedKey(page)) !== undefined).map(({ id }) => id));
+  for (const page of pages) if (read(finishedKey(page)) !== undefined) finished.add(page.id);
   for (const { question, key } of questions) {
     const choice = Number.parseInt(read(key) ?? '', 10);
     if (choice === NO_CHOICE || question.choices[choice] !== undefined) answers.set(question, choice);
@@ -50,17 +49,15 @@ export function restoreProgress(player: Player): PlayerProgress {
       saveAnswers();
       const { page } = player;
       if (page?.lesson === undefined || finished.has(page.id) || !player.isAtEnding) return;
-      if (replacesEnding(player.whatIf?.experiment)) return;
+      if (player.exit !== 'next-lesson') return;
       finished.add(page.id);
       write(finishedKey(page), 'true');
     },
     startOver() {
       for (const { key } of questions) write(key, undefined);
       for (const page of pages) write(finishedKey(page), undefined);
-      answers.clear();
-      finished.clear();
       hasRestoredAnswers = false;
-      player.showPage(player.home);
+      player.startOver();
     },
   };
 

@@ -7,7 +7,7 @@ import type { Page } from '../../../src/player/deck';
 import type { OpenRun } from '../../../src/player/run/open-run';
 import type { ColumnParts } from '../../ui/lesson/column';
 import { practiceTemplate, taskTemplate } from '../../ui/lesson/lesson-ending';
-import { controlTemplate, legendTemplate } from '../../ui/lesson/value-control';
+import { controlTemplate, legendTemplate, removedControlTemplate } from '../../ui/lesson/value-control';
 import { stepMenuLink } from '../what-if/change-menu';
 import { chapterNoteLink } from './chapter-note';
 import { buttonsTemplate, endingLinks } from '../what-if/experiments';
@@ -19,7 +19,7 @@ import { noteTemplate, omissionsTemplate, passageTemplate } from './step-text';
 type View = TemplateResult | typeof nothing;
 
 export function endingParts(player: Player, page: Page, open: OpenRun): ColumnParts {
-  if (player.replacesEnding) return { note: html`<div class="p-offers">${chapterNoteLink(player)}</div>` };
+  if (!player.allowed!.rule) return { note: html`<div class="p-offers">${chapterNoteLink(player)}</div>` };
   const omissions = [open.lanesRemark, ...(player.whatIf ? [] : page.omissions)];
   return {
     note: practiceTemplate(page.lesson!.ending),
@@ -57,17 +57,19 @@ function settingsOf({ run }: OpenRun): Record<'shown' | 'folded', readonly Setti
 
 /** The legend follows the controls, because its length depends on their positions. */
 export function controlsTemplate(player: Player, page: Page): View {
-  const views = player.controls?.views() ?? [];
+  const { controls } = player;
+  const views = controls?.views() ?? [];
   const buttons = buttonsTemplate(player, page);
-  if (views.length === 0 && buttons === nothing) return nothing;
+  const removed = controls?.removed() ?? [];
+  if (views.length + removed.length === 0 && buttons === nothing) return nothing;
   return html`<section class="p-controls" aria-label="Change a value">
     ${page.lesson && taskTemplate(page.lesson.ending)}${buttons}
-    ${views.map(controlTemplate)}${legendTemplate(views.map(({ track }) => track))}
+    ${views.map(controlTemplate)}${removed.map(removedControlTemplate)}${legendTemplate(views.map(({ track }) => track))}
   </section>`;
 }
 
 function compareButton(player: Player): View {
-  if (player.pairedFailure === undefined || (player.whatIf && !player.isControlled)) return nothing;
+  if (player.pairedFailure === undefined || player.isChangedByHand) return nothing;
   return html`<button class="p-link" aria-label="Compare side by side" @click=${() => player.compare(1)}>Compare</button>`;
 }
 

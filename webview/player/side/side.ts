@@ -14,7 +14,7 @@ import { chapterNoteTemplate } from './chapter-note';
 import { controlsTemplate, endingParts, foldsTemplate, remedyOffers } from './ending';
 import { taskDock } from '../what-if/experiments';
 import { figuresTemplate } from './figures';
-import { attemptTemplate, overviewOffer } from '../what-if/offers';
+import { attemptTemplate, overviewOffer, restoreDock } from '../what-if/offers';
 import type { Player } from '../player';
 import { noteTemplate, omissionsTemplate, passageTemplate, stepText } from './step-text';
 import type { PlayerStop } from './step-text';
@@ -31,7 +31,7 @@ export function runSide(player: Player, page: Page, open: OpenRun): TemplateResu
   });
   return html`<aside class="p-side ${player.isAtEnding ? 'p-closing' : ''}" aria-label="Step details">
     <div class="column" data-screen=${screen} tabindex="0" role="group" aria-label="Text and panels">${parts}</div>
-    ${screen === 'step' ? taskDock(player, page) : nothing}
+    ${taskDock(player, page)}${restoreDock(player)}
     ${attemptTemplate(player)}${page.lesson === undefined ? controlsTemplate(player, page) : nothing}
   </aside>`;
 }
@@ -41,7 +41,7 @@ export function layOutSide(root: HTMLElement, player: Player): void {
   const column = root.querySelector<HTMLElement>('.p-side .column');
   const { page, open, stop, whatIf } = player;
   if (column === null || page === undefined || open === undefined || stop === undefined) return;
-  const isEnding = screenOf(stop) === 'ending' && !player.replacesEnding;
+  const isEnding = player.allowed!.rule;
   const textsOf = (isWanted: (each: PlayerStop) => boolean): TemplateResult[] =>
     player.measuredStops
       .filter((each) => screenOf(each) === 'step' && isWanted(each))
@@ -51,7 +51,7 @@ export function layOutSide(root: HTMLElement, player: Player): void {
     page.lesson === undefined ? step === 0 : texts.some(({ kind }) => kind === 'introduction');
   layOutColumn(column, {
     // A control changes the run and its number of steps, but must stay under the pointer.
-    key: `${page.id} ${isEnding ? '' : `${stop.step} ${stop.key} ${whatIf?.isControlled || whatIf?.title}`}`,
+    key: `${page.id} ${isEnding ? '' : `${stop.step} ${stop.key} ${player.isControlled || whatIf?.title}`}`,
     inputs: [player.isControlled ? page.run : open],
     texts: () => ({ introductions: textsOf(isIntroduction), steps: textsOf((each) => !isIntroduction(each)) }),
     isIntroduction: isIntroduction(stop),
@@ -77,10 +77,8 @@ function textBlock(player: Player, page: Page, open: OpenRun, stop: PlayerStop):
 function stepParts(player: Player, page: Page, open: OpenRun): ColumnParts {
   const { step, whatIf, isAtEnding } = player;
   const omissions = step === 0 || isAtEnding ? [open.lanesRemark, ...(whatIf ? [] : page.omissions)] : [];
-  // A what-if could answer an open question.
-  const isAnswered = whatIf !== undefined || player.openQuestionOf(page) === undefined;
   // The messages of the last step are not the subject of the ending.
-  const hasOffers = isAnswered && !player.isAtResult;
+  const hasOffers = player.allowed!.changes && !player.isAtResult;
   const offers = [isAtEnding ? nothing : overviewOffer(player, open), stepMenuLink(player)];
   const hasFolds = isAtEnding || (page.lesson === undefined && open.run.questions.length === 0);
   return {

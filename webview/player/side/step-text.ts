@@ -47,10 +47,11 @@ function textTemplate({ lesson }: Page, open: OpenRun, step: number, text: StopT
   return html`<p class="p-introduction">${withInlineMarkup(lesson!.introduction)}</p>`;
 }
 
-function endingTemplate({ shownChoice, cell }: Player, { lesson, run }: Page): TemplateResult {
-  if (cell !== undefined) return cellRunTemplate(cell.claim);
-  if (shownChoice === undefined) return ruleTemplate(lesson!.ending);
-  return choiceRunTemplate(questionTextOf(run!.questions[0]!), shownChoice, proseTemplate);
+function endingTemplate({ whatIf }: Player, { lesson, run }: Page): TemplateResult {
+  const experiment = whatIf?.experiment;
+  if (experiment?.of === 'cell') return cellRunTemplate(experiment.cell.claim);
+  if (experiment?.of !== 'choice') return ruleTemplate(lesson!.ending);
+  return choiceRunTemplate(questionTextOf(run!.questions[0]!), experiment.index, proseTemplate);
 }
 
 function resultPart({ run, scene, steps, trace }: OpenRun, { step, notes }: ResultText<Note>): TemplateResult {

@@ -35,9 +35,10 @@ export function openMenu(player: Player, { targets, anchor }: MenuRequest): void
 /** Lists the messages of the current step, and all nodes. */
 export function openStepMenu(player: Player, anchor: MenuAnchor = { x: innerWidth / 4, y: innerHeight / 5 }): void {
   if (!isChangeable(player)) return;
-  if (awaitsAnswer(player)) return player.refuse({ refusal: 'step past the lesson’s question first' });
+  if (!player.allowed!.changes) return player.refuse({ refusal: 'answer or skip the lesson’s question first' });
   const { scene, steps } = player.open!;
-  const lastShown = player.isAtEnding || player.whatIf !== undefined ? Infinity : steps[player.step]!.last;
+  const isWhole = player.isAtEnding || player.whatIf !== undefined;
+  const lastShown = isWhole ? Infinity : (player.question?.lastShown ?? steps[player.step]!.last);
   openMenu(player, { targets: stepTargets(scene, eventsOfStep(player), lastShown), anchor });
 }
 
@@ -52,17 +53,11 @@ export function stepMenuLink(player: Player): TemplateResult | typeof nothing {
 }
 
 function hasMenu(player: Player): boolean {
-  return isChangeable(player) && !awaitsAnswer(player);
+  return isChangeable(player) && player.allowed!.changes;
 }
 
 function isChangeable({ open, comparedSide }: Player): boolean {
   return open?.run.whatIf?.setup !== undefined && comparedSide === undefined;
-}
-
-/** A what-if could answer an open question. */
-function awaitsAnswer(player: Player): boolean {
-  const { page, whatIf, question } = player;
-  return whatIf === undefined && (player.openQuestionOf(page) !== undefined || question !== undefined);
 }
 
 function eventsOfStep({ open, step }: Player): readonly number[] {

@@ -11,7 +11,7 @@ import type { Player } from '../player';
 type View = TemplateResult | typeof nothing;
 
 export function buttonsTemplate(player: Player, { experiments }: Page): View {
-  const shown = player.isControlled ? player.whatIf?.experiment : undefined;
+  const shown = player.whatIf?.experiment;
   return taskButtons(experiments?.buttons ?? [], shown?.of === 'task' ? shown.index : undefined, {
     show: (index) => player.showExperiment({ of: 'task', index }),
     undo: () => player.endExperiment(),
@@ -19,18 +19,17 @@ export function buttonsTemplate(player: Player, { experiments }: Page): View {
 }
 
 /** Keeps the task in view while the reader steps through its run, or does it by hand. */
-export function taskDock({ whatIf, isControlled }: Player, { lesson, experiments }: Page): View {
-  if (whatIf === undefined) return nothing;
-  const hasFaultTask = experiments?.buttons.some(({ gesture }) => gesture.do !== 'set-controls') === true;
-  const isByHand = whatIf.experiment === undefined && !isControlled && hasFaultTask;
-  const isDoingTask = isByHand || whatIf.experiment?.of === 'task';
-  return isDoingTask ? html`<div class="task-dock">${taskTemplate(lesson!.ending)}</div>` : nothing;
+export function taskDock(player: Player, page: Page): View {
+  const buttons = player.allowed!.dockedTask ? buttonsTemplate(player, page) : nothing;
+  return buttons === nothing
+    ? nothing
+    : html`<div class="task-dock">${taskTemplate(page.lesson!.ending)}${buttons}</div>`;
 }
 
 /** Returns undefined until the reader has seen the lesson's own result. */
 export function choiceRunsOf(player: Player, question: Question): ChoiceRuns | undefined {
   const choices = player.page?.experiments?.choices;
-  if (choices === undefined || !player.hasSeenResult) return undefined;
+  if (choices === undefined || !player.allowed!.choiceRuns) return undefined;
   return {
     indices: choices.flatMap((experiment, index) => (experiment === null ? [] : [index])),
     show: (index) => player.showExperiment({ of: 'choice', index, answer: player.choiceOf(question) }),
@@ -39,7 +38,7 @@ export function choiceRunsOf(player: Player, question: Question): ChoiceRuns | u
 
 export function endingLinks(player: Player, { run }: Page): TemplateResult[] {
   const question = run!.questions[0];
-  if (question === undefined || question.isAfterResult || player.whatIf !== undefined) return [];
+  if (question === undefined || question.isAfterResult) return [];
   const runs = choiceRunsOf(player, question);
   return runs === undefined ? [] : choiceRunLinks(questionTextOf(question), player.choiceOf(question), runs);
 }

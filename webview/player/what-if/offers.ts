@@ -6,6 +6,7 @@ import { lookOfSentence } from '../../../src/diagram/content/result/sentence';
 import type { WhatIfBase } from '../../../src/player/deck';
 import type { OpenRun } from '../../../src/player/run/open-run';
 import type { ResultBar } from '../../../src/trace/compare/stated-outcome';
+import { runLink } from '../../ui/lesson/question';
 import { withMarkedPhrase } from '../../ui/text/marked-phrase';
 import type { Player } from '../player';
 import { sentenceBar } from '../stage/stage';
@@ -22,6 +23,12 @@ export function overviewOffer(player: Player, { run: { panels }, point = Infinit
   if (panels === undefined || panels.isMain === true) return nothing;
   if (!player.isAtEnding && player.step < point) return nothing;
   return html`<button class="p-link" @click=${() => player.showDialog({ is: 'overview' })}>Overview</button>`;
+}
+
+/** A touch screen has no Ctrl+Z. */
+export function restoreDock(player: Player): View {
+  if (!player.canRestore) return nothing;
+  return html`<div class="task-dock">${runLink('Restore the what-if', () => player.undo())}</div>`;
 }
 
 export function attemptTemplate({ refusal }: Player): View {

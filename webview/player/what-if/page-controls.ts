@@ -1,125 +1,167 @@
-/** The state of one page's controls: their positions, their tracks, and the what-if that they request. */
-import { movedText } from '../../../src/base/control';
-import type { Control, ControlTrack } from '../../../src/base/control';
-import type { WhatIfRequest, WhatIfResponse } from '../../../src/player/deck';
+/** The controls of one page: their positions, their tracks, and the steps that they add on top of the other changes. */
+import { controlKey, removedControlText, removedControlTexts, withOriginalMark } from '../../../src/base/control';
+import type { Control, ControlTrack, ControlValue } from '../../../src/base/control';
+import type { Run } from '../../../src/player/deck';
 import { REST_MS } from '../../ui/lesson/value-control';
 import type { ControlView } from '../../ui/lesson/value-control';
-import { simulate, simulateTrack } from '../embedded';
-
-export interface ControlResult {
-  readonly text: string;
-  readonly positions: readonly number[];
-  /** Undefined if each control is at its own position. */
-  readonly response: WhatIfResponse | undefined;
-}
+import { simulateTrack } from '../embedded';
+import type { ActionQueue } from './action-queue';
+import { controlBaseOf, controlStep } from './steps';
+import type { ControlBase, Refusal, WhatIf } from './steps';
 
 interface Options {
-  readonly scenario: string;
-  readonly writtenKind: WhatIfRequest['writtenKind'];
-  readonly panels: WhatIfRequest['panels'];
-  readonly controls: readonly Control[];
+  readonly original: Run;
   /** A long run updates on release. */
   readonly hasPreviews: boolean;
-  onResult(result: ControlResult): void;
+  /** Orders a release among the other changes. */
+  readonly actions: ActionQueue;
+  steps(): readonly WhatIf[];
+  /** `dragged` is the position of a held control, which is no step yet. */
+  show(steps: readonly WhatIf[], dragged?: WhatIf): void;
+  refuse(refusal: Refusal): void;
   onChange(): void;
 }
 
 export interface PageControls {
   readonly isDragging: boolean;
-  /** Whether the result of a position is missing, and no preview stands for it. */
-  readonly isPending: boolean;
   /** Also starts to load the missing tracks. */
   views(): ControlView[];
-  /** Returns to the scenario's own values, or moves to `to`, and drops any pending result. */
-  reset(to?: readonly number[]): void;
+  /** The reason for each control that the what-if lacks. */
+  removed(): string[];
+  /** Drops the moves that have no step yet. */
+  cancel(): void;
 }
 
-export function createPageControls({
-  scenario,
-  writtenKind,
-  panels,
-  controls,
-  hasPreviews,
-  onResult,
-  onChange,
-}: Options): PageControls {
-  const own = controls.map((control) => control.own);
-  const tracks = new Map<string, ControlTrack | undefined>();
-  let positions: readonly number[] = own;
-  let isDragging = false;
-  let isPending = false;
+/** A move has a value instead of a position, because a pending change can alter the values of its control. */
+interface Move {
+  readonly control: Control;
+  readonly value: ControlValue;
+}
+
+export function createPageControls(options: Options): PageControls {
+  const { original, hasPreviews, actions, steps, show, refuse, onChange } = options;
+  const written = original.whatIf!.controls!;
+  const tracks = new WeakMap<Run, Map<string, ControlTrack | undefined>>();
+  const base = (): ControlBase => controlBaseOf(original, steps());
+  let held: Move | undefined;
+  /** The moves that wait in the queue, oldest first. */
+  let released: readonly Move[] = [];
   let isLoadingTrack = false;
-  let isRunning = false;
-  /** The request that follows the running one. The positions between them are skipped. */
+  let previewing: Promise<void> | undefined;
+  /** The request of a drag that follows the running one. The positions between them are skipped. */
   let queued: 'preview' | 'outcome' | undefined;
   let restTimer: ReturnType<typeof setTimeout> | undefined;
 
   return {
     get isDragging() {
-      return isDragging;
+      return held !== undefined;
     },
-    get isPending() {
-      return isPending;
-    },
-    views: () =>
-      controls.map((control, index) => ({
-        control,
+    views() {
+      const positions = shownPositions();
+      return base().controls.map((control, index) => ({
+        control: withOriginalMark(control, written),
         id: `control-${index}`,
         position: positions[index]!,
-        track: control.isSwitch ? undefined : trackOf(index),
-        onDrag: (position) => move(index, position, true),
-        onSet: (position) => move(index, position, false),
-      })),
-    reset(to = own) {
-      clearTimeout(restTimer);
-      [positions, isDragging, isPending, queued] = [to, false, false, undefined];
+        track: control.isSwitch ? undefined : trackOf(index, positions),
+        onDrag: (position) => drag({ control, value: control.values[position]! }),
+        onSet: (position) => release({ control, value: control.values[position]! }),
+      }));
+    },
+    removed: () => removedControlTexts(written, base().controls),
+    cancel() {
+      endDrag();
+      released = [];
     },
   };
 
-  function move(control: number, position: number, isHeld: boolean): void {
-    isPending = !isHeld && !(isDragging && hasPreviews);
-    [positions, isDragging] = [positions.with(control, position), isHeld];
+  function shownPositions(): number[] {
+    return positionsAfter(held === undefined ? released : [...released, held]);
+  }
+
+  function positionsAfter(moves: readonly Move[]): number[] {
+    return base().controls.map((control, index) => {
+      const move = moves.findLast((each) => isMoveOf(control, each) && control.values.includes(each.value));
+      return move ? control.values.indexOf(move.value) : (steps().at(-1)?.positions?.[index] ?? control.own);
+    });
+  }
+
+  function isMoveOf(control: Control, move: Move): boolean {
+    const isCurrent = base().controls.includes(move.control);
+    return isCurrent ? control === move.control : controlKey(control) === controlKey(move.control);
+  }
+
+  function drag(move: Move): void {
+    held = move;
     clearTimeout(restTimer);
-    if (!isHeld) request('outcome');
-    else if (hasPreviews) {
-      request('preview');
-      restTimer = setTimeout(() => request('outcome'), REST_MS);
+    if (hasPreviews) {
+      preview('preview');
+      restTimer = setTimeout(() => preview('outcome'), REST_MS);
     }
     onChange();
   }
 
-  function request(kind: typeof queued): void {
+  function endDrag(): void {
+    clearTimeout(restTimer);
+    held = queued = undefined;
+  }
+
+  function preview(kind: 'preview' | 'outcome'): void {
     queued = kind;
-    if (!isRunning) void runQueued();
+    previewing ??= runPreviews();
   }
 
-  async function runQueued(): Promise<void> {
-    isRunning = true;
+  async function runPreviews(): Promise<void> {
     while (queued !== undefined) {
-      const gesture = { do: 'set-controls', controls, positions } as const;
-      const [text, isPreview] = [movedText(controls, positions), queued === 'preview'];
+      const [from, isPreview] = [base(), queued === 'preview'];
       queued = undefined;
-      const response = text === '' ? undefined : await simulate({ scenario, writtenKind, panels, gesture, isPreview });
+      const step = await controlStep(from, shownPositions(), isPreview);
       // A preview names its own position, so it may lag behind the pointer.
-      if (positions === gesture.positions || (isPreview && isDragging)) {
-        isPending = false;
-        onResult({ text, positions: gesture.positions, response });
-      }
+      if (held === undefined || from.run !== base().run) continue;
+      if ('refusal' in step) refuse(step);
+      else show(steps(), step);
     }
-    isRunning = false;
+    previewing = undefined;
   }
 
-  function trackOf(control: number): ControlTrack | undefined {
-    const key = positions.with(control, -1).join();
-    if (!tracks.has(key) && !isDragging && !isLoadingTrack) void loadTrack(key, control);
-    return tracks.get(key);
-  }
-
-  async function loadTrack(key: string, control: number): Promise<void> {
-    isLoadingTrack = true;
-    const response = await simulateTrack({ scenario, writtenKind, controls, positions, control });
-    tracks.set(key, 'refusal' in response ? undefined : response);
-    isLoadingTrack = false;
+  function release(move: Move): void {
+    endDrag();
+    released = [...released, move];
+    actions.add(async (isCurrent) => {
+      // The worker of a preview is free sooner than a new worker starts.
+      if (held === undefined) await previewing;
+      const next = isCurrent() ? await stepsAfter(move) : [];
+      if (!isCurrent()) return;
+      released = released.slice(1);
+      show('refusal' in next ? steps() : next);
+      if ('refusal' in next) refuse(next);
+      if (held !== undefined) drag(held);
+    });
     onChange();
+  }
+
+  async function stepsAfter(move: Move): Promise<readonly WhatIf[] | Refusal> {
+    const [from, before, positions] = [base(), steps(), positionsAfter([move])];
+    if (!from.controls.some((control) => isMoveOf(control, move))) return { refusal: removedControlText(move.control) };
+    if (positions.join() === positionsAfter([]).join()) return before;
+    // A what-if that changes nothing would hide the scenario's own texts.
+    const isOriginal = from.step === undefined && from.controls.every(({ own }, k) => own === positions[k]);
+    if (isOriginal) return before[0]?.replaced ?? [];
+    const step = await controlStep(from, positions);
+    return 'refusal' in step ? step : [...before, step];
+  }
+
+  function trackOf(control: number, positions: readonly number[]): ControlTrack | undefined {
+    const { run, controls, request } = base();
+    const loaded = tracks.get(run) ?? new Map<string, ControlTrack | undefined>();
+    tracks.set(run, loaded);
+    const key = positions.with(control, -1).join();
+    if (loaded.has(key) || held !== undefined || isLoadingTrack) return loaded.get(key);
+    isLoadingTrack = true;
+    void simulateTrack({ ...request, controls, positions, control }).then((response) => {
+      loaded.set(key, 'refusal' in response ? undefined : response);
+      isLoadingTrack = false;
+      onChange();
+    });
+    return undefined;
   }
 }

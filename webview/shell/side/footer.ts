@@ -1,18 +1,15 @@
 /** The fixed last row of the column, with *Back* and *Next*. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { replacesEnding } from '../../../src/rpc/lesson';
-import { END_KEY, NO_CHOICE } from '../../../src/trace/stops';
+import type { Allowed } from '../../../src/trace/reading';
 import type { NextScenario } from '../../features/notes/next-scenario';
 import type { StopMoves } from '../../features/notes/stop-moves';
 import { isLesson } from '../../store/steps/lesson';
-import { currentStop, stopBeside } from '../../store/steps/stops';
-import type { EditorStop } from '../../store/steps/stops';
+import { allowedNow, stopBeside } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
 import { icon } from '../../ui/icon';
-import { BACK_TO_SUMMARY } from '../../ui/lesson/cell-run';
-import { BACK_TO_QUESTION } from '../../ui/lesson/question';
+import { NEXT_LABELS } from '../../ui/lesson/next-label';
 
 /** The buttons are the same elements at all stops, and are never `disabled`, so that they keep the focus. */
 export function footer(store: Store, run: Run, moves: StopMoves, next: NextScenario): TemplateResult | typeof nothing {
@@ -21,17 +18,15 @@ export function footer(store: Store, run: Run, moves: StopMoves, next: NextScena
     ${addNoteButton()}
     <button class="previous" aria-label="Back" title="Back (Shift+Enter)" aria-keyshortcuts="Shift+Enter"
       aria-disabled=${stopBeside(store, run, -1) === undefined} @click=${moves.back}>${icon('chevron-left')}<span>Back</span></button>
-    ${nextButton(run, currentStop(store, run), moves, next)}
+    ${nextButton(run, allowedNow(store, run).next, moves, next)}
   </nav>`;
 }
 
-function nextButton(run: Run, { key, asked }: EditorStop, moves: StopMoves, next: NextScenario): TemplateResult {
-  const returns = key === END_KEY && replacesEnding(run.info.experiment);
-  const leaves = key === END_KEY && !returns;
+function nextButton(run: Run, target: Allowed['next'], moves: StopMoves, next: NextScenario): TemplateResult {
+  const returns = target === 'question' || target === 'summary';
+  const leaves = target === 'next-lesson';
   const title = leaves ? next.title : undefined;
-  const stepAction = asked?.choice === NO_CHOICE ? 'Skip' : 'Next';
-  const returnAction = run.info.experiment?.of === 'cell' ? BACK_TO_SUMMARY : BACK_TO_QUESTION;
-  const action = returns ? returnAction : stepAction;
+  const action = NEXT_LABELS[target];
   const label = title === undefined ? action : leavingLabel(run, next);
   const shortcut = title === undefined ? 'Enter' : 'J';
   // A title starts with its term, and the rest can reveal the outcome.
@@ -39,7 +34,7 @@ function nextButton(run: Run, { key, asked }: EditorStop, moves: StopMoves, next
   const suffix = name === undefined ? icon('chevron-right') : html` <small>${name}</small>`;
   const forwardLook = name === undefined ? '' : 'leaves';
   const look = returns ? 'returns' : forwardLook;
-  return html`<button class="primary ${action === 'Skip' ? 'skip' : look}" title="${title ?? action} (${shortcut})" aria-keyshortcuts=${shortcut}
+  return html`<button class="primary ${target === 'skip' ? 'skip' : look}" title="${title ?? action} (${shortcut})" aria-keyshortcuts=${shortcut}
     aria-disabled=${leaves && title === undefined} @click=${moves.forward}><span>${label}</span>${returns ? nothing : suffix}</button>`;
 }
 

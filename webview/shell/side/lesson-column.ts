@@ -1,7 +1,6 @@
 /** The side area of a scenario of a bundled model: one scrolling column above its folds, on each visit and during a what-if. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { replacesEnding } from '../../../src/rpc/lesson';
 import { NO_CHOICE } from '../../../src/trace/stops';
 import { compareLink, createRemedyFinder } from '../../features/causality/remedy-offer';
 import { unmetSentence } from '../../features/checks/verdicts';
@@ -14,7 +13,7 @@ import { resultText, shownCaption } from '../../features/notes/step-text';
 import { isAtRule, isLesson } from '../../store/steps/lesson';
 import { captionOf } from '../../store/steps/step-caption';
 import { isLastStep } from '../../store/steps/step-position';
-import { currentStop, writtenStops } from '../../store/steps/stops';
+import { allowedNow, currentStop, writtenStops } from '../../store/steps/stops';
 import type { EditorStop } from '../../store/steps/stops';
 import type { Run } from '../../store/store';
 import type { SideTab } from '../../store/view/view-state';
@@ -75,7 +74,7 @@ export function createLessonColumn(
     layOut(run) {
       const screen = screenOf(run);
       if (screen === 'form') annotatedStep = store.step;
-      const isRule = screen === 'ending' && !replacesEnding(run.info.experiment);
+      const isRule = screen === 'ending' && allowedNow(store, run).rule;
       const stop = currentStop(store, run);
       const position = isRule ? run.info.scenarioId : `${store.step} ${stop.key}`;
       const column = side.querySelector<HTMLElement>('.lesson')!;
@@ -143,7 +142,7 @@ export function createLessonColumn(
         return { text: [text, ownNotes], note: [unmet, above, chapterNote, kept], rest: [below, scrolled, links] };
       }
       case 'ending':
-        if (replacesEnding(run.info.experiment)) return { text, note: chapterNote, rest: ownNotes };
+        if (!allowedNow(store, run).rule) return { text, note: chapterNote, rest: ownNotes };
         return {
           text,
           note: [practiceTemplate(run.info.lesson!.ending), chapterNote],

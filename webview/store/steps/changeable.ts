@@ -4,16 +4,17 @@ import { nodeTargets, timeAfterStep } from '../../../src/diagram/content/change-
 import { isNodeView } from '../../../src/diagram/scene/viewpoint';
 import type { Store } from '../store';
 import { eventsOfStep } from './step-position';
+import { allowedNow } from './stops';
 import { isLoadingQuestion } from './visit';
 
 /** Returns the last event that the menu may reveal, or undefined if the run has no menu now. */
-export function lastChangeableEvent({ run }: Store): number | undefined {
+export function lastChangeableEvent(store: Store): number | undefined {
+  const { run } = store;
   if (run === undefined || run.columns.length === 0) return undefined;
-  const { info, seenBy, visit } = run;
+  const { info, seenBy } = run;
   if (info.kind !== 'scenario' || info.comparison !== undefined || info.isPaired === true) return undefined;
   if (info.preview !== undefined || isNodeView(seenBy)) return undefined;
-  // A what-if could answer an open question.
-  if (visit?.limit !== undefined || isLoadingQuestion(run)) return undefined;
+  if (isLoadingQuestion(run) || !allowedNow(store, run).changes) return undefined;
   return seenBy?.event ?? Infinity;
 }
 

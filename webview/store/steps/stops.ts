@@ -7,6 +7,8 @@ import type { PinnedNote } from '../../../src/rpc/messages';
 import type { PosedPrediction } from '../../../src/rpc/prediction';
 import { eventHighlight } from '../../../src/trace/highlight';
 import type { StepHighlight } from '../../../src/trace/highlight';
+import { NOTHING_SEEN, afterKey, allowedAt, runKindOf, seenAt } from '../../../src/trace/reading';
+import type { Allowed, KeyResult, Reading, Seen } from '../../../src/trace/reading';
 import {
   END_KEY,
   NO_CHOICE,
@@ -14,7 +16,7 @@ import {
   describeStop,
   resultNotesOf,
   scriptNoteOf,
-  stopBeforeNextStep,
+  stopAt,
   stopOfCards,
   stopStepsOf,
   stopsOf,
@@ -40,6 +42,24 @@ export type EditorStop = Stop<PinnedNote, PosedPrediction>;
 
 export function currentStop(store: Store, run: Run): StopDescription<PinnedNote, PosedPrediction> {
   return describeStop(scriptOf(store, run), placeOf(store), store.step);
+}
+
+export function allowedNow(store: Store, run: Run, seen?: Seen): Allowed {
+  return allowedAt(scriptOf(store, run), readingOf(store, run, seen));
+}
+
+/** The whole run shows its result at every step. */
+export function seenNow(store: Store, run: Run, { result, task }: Seen): Seen {
+  const isWhole = run.seenBy === undefined && run.info.isWhatIf !== true;
+  return seenAt(scriptOf(store, run), readingOf(store, run, { result: result || isWhole, task }));
+}
+
+export function resultOfKey(store: Store, run: Run, key: Parameters<typeof afterKey>[2]): KeyResult<PosedPrediction> {
+  return afterKey(scriptOf(store, run), readingOf(store, run), key);
+}
+
+function readingOf(store: Store, { info }: Run, seen = NOTHING_SEEN): Reading {
+  return { place: placeOf(store), run: runKindOf(info.isWhatIf === true, info.experiment), seen };
 }
 
 export function currentStops(store: Store): StopSteps {
@@ -145,10 +165,13 @@ function eventOfLastStep({ visible: { moments, rows } }: Store, { columns, notes
 
 function endsInStep(store: Store, run: Run): boolean {
   if (run.question === undefined && !hasResultStop(store)) return false;
-  if (isAtQuestion(store)) return true;
-  const stop = stopBeforeNextStep(scriptOf(store, run), placeOf(store));
-  if (stop !== undefined) store.goToStop(eventOfStop(store, run, stop), stop.key);
-  return stop !== undefined;
+  const result = resultOfKey(store, run, 'step');
+  if (result.is === 'wait') return true;
+  // The store finds the next step, because a filter can hide some.
+  if (result.is === 'exit' || result.to.key === undefined) return false;
+  const stop = stopAt(scriptOf(store, run), result.to);
+  store.goToStop(eventOfStop(store, run, stop), stop.key);
+  return true;
 }
 
 function eventOfStop(store: Store, { columns, notes }: Run, { step, asked }: EditorStop): number {

@@ -39,6 +39,10 @@ export function controlTemplate(view: ControlView): TemplateResult {
   </div>`;
 }
 
+export function removedControlTemplate(reason: string): TemplateResult {
+  return html`<p class="removed-control">${reason}.</p>`;
+}
+
 /** Names the patterns that the tracks use. Stripes have one sample for each colour in which they occur. */
 export function legendTemplate(tracks: readonly (ControlTrack | undefined)[]): TemplateResult {
   const used = new Set(tracks.flat().flatMap((result) => result?.split(' ')));

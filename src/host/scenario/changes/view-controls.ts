@@ -1,4 +1,5 @@
 /** Handles the requests of one view's controls. Independent of VS Code. */
+import { removedControlTexts, withOriginalMark } from '../../../base/control';
 import type { Control, ControlTrack, ControlValue } from '../../../base/control';
 import { MODELS } from '../../../models/registry';
 import type { ControlTarget, ControlsState, PreviewRequest } from '../../../rpc/controls';
@@ -97,12 +98,17 @@ export function createViewControls(
   async function state(): Promise<ControlsState | undefined> {
     await scenario.settled();
     const current = updateSession();
-    if (current === undefined || current.controls.length === 0) return undefined;
+    if (current === undefined) return undefined;
+    const written = scenario.written?.scenario?.controls ?? [];
+    const isFailingRun = current.original.code?.scenarioText !== undefined;
+    const removed = isFailingRun ? [] : removedControlTexts(written, current.controls);
+    if (current.controls.length + removed.length === 0) return undefined;
     const last = whatIf.steps().at(-1);
     const shown = last?.isControl ? draftOf(last.text) : current.draft;
     const positions = current.controls.map((control) => (shown ? positionIn(shown, control) : -1));
     if (positions.includes(-1)) return undefined;
-    return { key: current.key, positions, controls: current.controls.map(withWrittenMark) };
+    const controls = current.controls.map((control) => withOriginalMark(control, written));
+    return { key: current.key, positions, controls, removed };
   }
 
   async function previewBatch<T>(
@@ -193,12 +199,6 @@ export function createViewControls(
   function draftOf(text: string): Draft | undefined {
     const opened = openDraft(text, MODELS, scenario.files);
     return opened.ok ? opened.draft : undefined;
-  }
-
-  /** Another what-if may have changed the value, but the mark stays at the value in the file. */
-  function withWrittenMark(control: Control): Control {
-    const written = scenario.written?.scenario?.controls?.find(({ label }) => label === control.label) ?? control;
-    return { ...control, own: control.values.indexOf(written.values[written.own]!) };
   }
 }
 

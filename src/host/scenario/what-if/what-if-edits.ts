@@ -13,7 +13,8 @@ import type { Trace } from '../../../trace/trace';
 import { extendedTo, gestureUs, setsUntil, withEffect } from '../../../why/outcome/consequence';
 import { NEVER } from '../../slices';
 import type { LiveRun } from '../../view/feed';
-import { describeChange, describeWhatIf } from '../../../why/setup/describe-change';
+import { describeChange } from '../../../why/setup/describe-change';
+import { stepSummary } from '../../../why/setup/step-summary';
 import { continueRun, ghostWithOutcome, observe } from '../run/outcomes';
 import { runLive } from '../run/scenario-run';
 import { describeSteps } from './what-if';
@@ -43,8 +44,7 @@ export function nextStep(
   if (!edited.ok) return edited;
   const step = {
     words: describeChange(before, edited.draft),
-    // A control has its own words, which name its label.
-    ...(steps.length > 0 && gesture.do !== 'set-controls' && { summary: summaryOf(steps[0]!.base, edited.draft) }),
+    ...(steps.length > 0 && { summary: summaryOf(steps[0]!.base, edited.draft, gesture) }),
     changesRun: !gesture.do.startsWith('expect'),
     patch: patchBetween(before, edited.draft),
     text: edited.draft.text,
@@ -53,9 +53,9 @@ export function nextStep(
   return { ok: true, step, draft: edited.draft };
 }
 
-function summaryOf(base: string, changed: Draft): string | undefined {
+function summaryOf(base: string, changed: Draft, gesture: Gesture): string | undefined {
   const original = openDraft(base, changed.models, changed.files);
-  return original.ok ? describeWhatIf(original.draft, changed) : undefined;
+  return original.ok ? stepSummary(original.draft, changed, gesture) : undefined;
 }
 
 /** Extends the run of a step to its consequence, unless the step itself sets the length of the run. */

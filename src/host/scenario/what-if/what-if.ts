@@ -27,8 +27,9 @@ export interface WhatIfStep {
 }
 
 export function describeSteps(steps: readonly WhatIfStep[]): string {
-  const first = steps.findLastIndex(({ summary }) => summary !== undefined);
-  const current = steps.filter((step, k) => k >= first && !isSuperseded(step, steps[k + 1]));
+  const effective = steps.filter((step, k) => !isSuperseded(step, steps[k + 1]));
+  const first = effective.findLastIndex(({ summary }) => summary !== undefined);
+  const current = effective.slice(Math.max(0, first));
   return current.flatMap(({ words, summary = words }) => summary || []).join('; ');
 }
 

@@ -87,7 +87,8 @@ async function stepThroughExport(workbench: Workbench): Promise<void> {
   const next = player.getByRole('button', { name: /^(?:Next|Skip)$/ });
   const screens: string[] = [];
   while ((await next.getAttribute('aria-disabled')) === 'false') {
-    await player.keyboard.press('ArrowRight');
+    const isAsking = (await player.locator('.choice:enabled').count()) > 0;
+    await player.keyboard.press(isAsking ? '1' : 'ArrowRight');
     screens.push(await player.getByRole('main').innerText());
   }
   // The bullet of the diagram, a step with the reader's note, and the next bullet.

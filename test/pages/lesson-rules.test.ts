@@ -1,0 +1,190 @@
+// @module-tag slow
+/** The same actions give the same lesson in the editor, with the real host, and in the player. */
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { sharedBrowser } from '../browser';
+import { lessonWindow } from '../host/lesson-window';
+import { connectView } from './connected-view';
+import { LAPTOP } from './lessons/editor-fit';
+import { exportedPlayer } from './lessons/exported';
+import { openSite } from './site';
+import type { Site } from './site';
+
+type Action = (page: Page) => Promise<unknown>;
+type Screen = Awaited<ReturnType<typeof screenOf>>;
+type Expected = Partial<Record<keyof Screen, unknown>>;
+
+const LESSONS = ['reply-lost', 'reply-lost-with-key', 'raft-election', 'lease-expires', 'two-generals'];
+const exported = exportedPlayer(LESSONS.map((id) => `ch8/${id}`));
+let site: Site;
+beforeAll(async () => void (site = await openSite()));
+
+async function newPage(viewport: typeof LAPTOP): Promise<Page> {
+  const page = await (await sharedBrowser()).newPage({ viewport, reducedMotion: 'reduce' });
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  onTestFinished(async ({ task }) => {
+    const folder = process.env['SCREENSHOTS'];
+    const name = `rules-${task.name.replace(/\W+/g, '-').slice(0, 24)}-${viewport.width}.png`;
+    if (folder !== undefined) await page.screenshot({ path: join(folder, name) });
+    await page.close();
+    expect(errors).toEqual([]);
+  });
+  return page;
+}
+
+async function openPlayer(id: string, viewport = { width: 1280, height: 720 }): Promise<Page> {
+  const page = await newPage(viewport);
+  await page.goto(`${exported.url()}#${id}/1`);
+  await page.locator('.p-stage').waitFor();
+  return page;
+}
+
+async function openBoth(id: string) {
+  const [editor, player] = [await newPage(LAPTOP), await openPlayer(id)];
+  await connectView(editor, site, (await lessonWindow(id)).window);
+  await editor.locator('.introduction').waitFor();
+  /** `inEditor` names the intended differences. */
+  async function inBoth(action: Action, expected: Expected, inEditor: Expected = {}): Promise<Screen> {
+    const screen = await act(player, action, expected);
+    await act(editor, action, { ...screen, ...inEditor });
+    return screen;
+  }
+  return { editor, player, inBoth };
+}
+
+async function act(page: Page, action: Action, expected: Expected): Promise<Screen> {
+  await action(page);
+  await expect.poll(() => screenOf(page)).toMatchObject({ ...expected, isBusy: false });
+  return screenOf(page);
+}
+
+function screenOf(page: Page) {
+  return page.evaluate(() => {
+    const all = (selector: string) =>
+      [...document.querySelectorAll<HTMLInputElement>(selector)].filter((each) => each.checkVisibility());
+    const texts = (selector: string) => all(selector).map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
+    const banner = texts('.banner.change .text, .p-what-if h1')
+      .join()
+      .replace(/^What-if: |\.$/g, '');
+    const [step, steps] = document
+      .querySelector('.where .index, .faultline-steps > span')!
+      .textContent.match(/\d+/g)!
+      .map(Number);
+    return {
+      banner,
+      verdict: banner === '' ? '' : texts('.sentence-bar > b, .p-verdict > b').join(),
+      step,
+      steps,
+      isAsking: all('.choice:enabled').length > 0,
+      rule: texts('.rule').join(),
+      task: texts('.try, .task-buttons > *'),
+      hint: texts('.task-hint').join(),
+      controls: all('.value-control input').map((input) => input.ariaValueText?.replace(/\s/g, ' ') ?? input.checked),
+      tracks: all('.control-input[title]').map(({ title }) => title),
+      removed: texts('.removed-control').join(),
+      menu: texts('.change-menu button').filter((text) => text !== 'More…'),
+      isBusy: all('.change-pending, .value-control[aria-busy=true]').length > 0,
+    };
+  });
+}
+
+const like = (pattern: RegExp): unknown => expect.stringMatching(pattern);
+const SHOWN = like(/./);
+
+function keys(...names: string[]): Action {
+  return async (page) => {
+    // The keys of a focused control would move that control.
+    await page.locator('.diagram .view, .p-stage').focus();
+    for (const name of names) await page.keyboard.press(name);
+  };
+}
+
+const arrows = (count: number): string[] => Array<string>(count).fill('ArrowRight');
+const click =
+  (name: string): Action =>
+  (page) =>
+    page.getByRole('button', { name, exact: true }).first().click();
+const toggle: Action = (page) => page.locator('.is-switch input').click();
+
+function change(target: RegExp, entry: string): Action {
+  return async (page) => {
+    await keys('Shift+C')(page);
+    for (const name of [target, entry]) await page.getByRole('menuitem', { name, exact: true }).first().click();
+  };
+}
+
+test('a control applies on top of the task, and each is one undo step', async () => {
+  const { inBoth } = await openBoth('reply-lost-with-key');
+  await inBoth(keys('End'), { rule: SHOWN, hint: SHOWN });
+  const task = await inBoth(click('Lose the second reply'), { banner: 'Lose the second reply' });
+  const both = await inBoth(toggle, { banner: 'Lose the second reply; Idempotency key off', steps: 9, rule: SHOWN });
+  await inBoth(toggle, task);
+  await inBoth(click('Undo'), both);
+  await inBoth(click('Undo'), task);
+});
+
+test('a change by hand keeps the rule and the controls, and Undo restores a what-if that was left', async () => {
+  const { editor, player, inBoth } = await openBoth('reply-lost');
+  await inBoth(keys(...arrows(12)), { step: 7, isAsking: true });
+  const { rule, task } = await inBoth(keys('End'), { rule: SHOWN });
+  await inBoth(keys('Home'), { step: 1 });
+  // Intended: the player goes to the ending, and the editor keeps its step.
+  const atStart = { step: 1, rule: '', task: [], controls: [], tracks: [] };
+  const crashed = await inBoth(change(/^shop at/, 'Crash'), { banner: like(/shop crashes/), rule, task }, atStart);
+  await inBoth(keys('End'), { ...crashed, controls: [SHOWN, false] });
+  // Intended: only the player leaves a what-if with Escape or Next.
+  await act(editor, keys('Escape'), crashed);
+  for (const [leave, restore] of [
+    [keys('Escape'), keys('Control+z')],
+    [click('Back to the lesson'), click('Restore the what-if')],
+  ] as const) {
+    await act(player, leave, { banner: '', step: 1 });
+    await act(player, restore, crashed);
+  }
+  await inBoth(toggle, { banner: `${crashed.banner}; Idempotency key on`, rule });
+  await inBoth(change(/^shop at/, 'Restart'), { banner: like(/key.*restarts/), controls: [SHOWN, true] });
+  await inBoth(toggle, { banner: like(/^the shop crashes[^;]*later$/), controls: [SHOWN, false] });
+});
+
+test('an answer allows the menu, and the task keeps its hint', async () => {
+  const { inBoth } = await openBoth('raft-election');
+  await inBoth(keys(...arrows(12)), { isAsking: true });
+  await inBoth(keys('1', 'Shift+C'), { isAsking: false, menu: expect.arrayContaining([like(/^s4 at/)]) });
+  await inBoth((page) => page.keyboard.press('Escape'), { menu: [] });
+  const { hint } = await inBoth(keys('End'), { hint: like(/^Or click the lifelines/) });
+  const first = await inBoth(change(/^s1 at/, 'Crash'), { banner: like(/^s1 crashes/), rule: SHOWN, hint });
+  await inBoth(change(/^s2 at/, 'Crash'), { banner: like(/s2 crashes/), hint });
+  await inBoth(keys('Home'), { step: 1, rule: '', hint });
+  // Intended: the player goes to the ending, and the editor keeps its step.
+  await inBoth(click('Undo'), first, { step: 1, rule: '' });
+});
+
+test('a control whose fault is removed says so, and the change stays', async () => {
+  const { editor, player, inBoth } = await openBoth('two-generals');
+  await inBoth(keys('End'), { rule: SHOWN });
+  await inBoth((page) => page.getByRole('slider', { name: 'Lost message' }).fill('0'), { banner: 'Lost message 1' });
+  for (const page of [editor, player]) {
+    await act(page, keys('Home'), { step: 1 });
+    await act(page, change(/ from .* to /, 'Deliver'), { banner: like(/^remove/) });
+  }
+  const { removed } = await inBoth(keys('End'), { banner: like(/^remove/), rule: SHOWN });
+  expect(removed).toBe('“Lost message” is unavailable, because this what-if has removed its fault.');
+});
+
+test('Back opens an unread lesson at its start, and a finished one at its ending', async () => {
+  const page = await openPlayer('reply-lost-with-key');
+  await act(page, keys('Shift+Enter'), { step: 1, steps: 8, rule: '' });
+  expect(await page.evaluate(() => [location.hash, localStorage.length])).toEqual(['#reply-lost/1', 0]);
+  await act(page, keys('End', 'Enter', 'Shift+Enter'), { step: 8, rule: like(/^A timeout/) });
+});
+
+test('a slider follows its fault when an earlier fault is added', async () => {
+  const page = await openPlayer('lease-expires');
+  await keys('End', 'Home')(page);
+  const { banner } = await act(page, change(/^node-2 at/, 'Disconnect'), { banner: SHOWN });
+  const slide: Action = () => page.getByRole('slider', { name: 'node-1 is paused for' }).fill('1');
+  const { controls } = await act(page, slide, { banner: `${banner}; node-1 is paused for 2 s` });
+  expect(controls[0]).toMatch(/^2 s\. (?!Cannot run)/);
+});
