@@ -191,7 +191,8 @@ test('hides a passage only at the question, and keeps the chapter note in view',
   await page.locator('.view').press('Home');
   await page.locator('.side .summary > p').waitFor();
   await expect.poll(() => passage.innerText()).toContain('The <b>paused</b> leader');
-  expect(await passage.innerText()).toContain('Insert Diagram…');
+  expect(await passage.innerText()).not.toContain('Wrong passage?');
+  expect(await passage.getAttribute('title')).toMatch(/^Wrong passage\?.*Insert Diagram…/);
   expect(await passage.locator('.source').getAttribute('title')).toContain('club/notes.md');
   await page.getByText('References', { exact: true }).waitFor();
   const firstParagraph = await page.locator('fl-chapter-page p').first().boundingBox();

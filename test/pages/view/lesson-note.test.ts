@@ -1,7 +1,7 @@
 // @module-tag slow
 /** Writing a note at the ending of a lesson, and inserting the lesson into the study notes. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import type { NextOffers, PinnedNote } from '../../../src/rpc/messages';
+import type { NextOffers, PinnedNote, QuotedPassage } from '../../../src/rpc/messages';
 import { showBundled, showHosted } from '../bundled-run';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
@@ -115,6 +115,32 @@ test.each(['reply-lost', 'fan-out-tail-hedged'])(
     await view.screenshot(`passage-${id}`);
   },
 );
+
+test.each([
+  ['last-write-loses', 'End', 520],
+  ['fan-out-tail-hedged', 'ArrowRight', 595],
+])('a passage does not move the figure of %s after %s, and a bare term is not quoted', async (id, key, height) => {
+  await openSecondStop(id, height);
+  const { page } = view;
+  await view.press(key);
+  const figureTop = async (): Promise<number> => (await page.locator('.column-figure').boundingBox())!.y;
+  await view.screenshot(`no-passage-${id}`);
+  const top = await figureTop();
+  const source = { file: 'notes.md', path: 'notes.md', document: 'file:///notes.md', line: 3, heading: '' };
+  const quote = (passage: QuotedPassage) =>
+    page.evaluate((quoted) => window.fakeHost.send({ type: 'passages', quoted }), { passages: [passage], total: 1 });
+
+  await quote({ ...source, blocks: [{ kind: 'paragraph', inline: [{ kind: 'text', text: 'A text. '.repeat(40) }] }] });
+  await button('Unfold the passage').waitFor();
+  await view.screenshot(`passage-${id}`);
+  // At an ending, the figure can use the padding of its box.
+  expect(await figureTop()).toBeLessThan(top + 12);
+  await button('Unfold the passage').click();
+  await expect.poll(async () => (await page.locator('fl-study-passages').boundingBox())!.height).toBeGreaterThan(100);
+
+  await quote({ ...source, term: 'Two words', blocks: [] });
+  await expect.poll(() => page.locator('fl-study-passages section').innerText()).toMatch(/^notes\.md\s*✕$/);
+});
 
 async function openSecondStop(id: string, height: number): Promise<void> {
   view = await stage.open({ scene: 'none', first: true, query: '&story', theme: 'light', width: 924, height });

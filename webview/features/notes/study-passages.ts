@@ -1,6 +1,6 @@
 /**
  * <fl-study-passages>: the best passage of the reader's study notes, with its file and heading. Its later lines and the
- * other passages are folded. A guessed passage says how to choose another.
+ * other passages are folded. `--passage-lines` limits the folded text. A bare term has only its source.
  *
  * Properties: `quoted`, with at least one passage
  *
@@ -16,14 +16,14 @@ import { panelStyles } from '../../ui/styles/panel-styles';
 import { renderBlocks } from './note-blocks';
 import { noteStyles } from './note-styles';
 
-const HINT_TOOLTIP = 'To quote another passage, put the cursor into it, and run Faultline: Insert Diagram…';
+const HINT_TOOLTIP = 'Wrong passage? To quote another one, put the cursor into it, and run Faultline: Insert Diagram…';
 
 class StudyPassages extends LitElement {
   static override properties = {
     quoted: { attribute: false },
-    isUnfolded: { state: true },
+    isUnfolded: { type: Boolean, reflect: true, attribute: 'unfolded' },
     isClipped: { state: true },
-    showsOthers: { state: true },
+    showsOthers: { type: Boolean, reflect: true, attribute: 'shows-others' },
   };
   declare quoted: QuotedPassages;
   declare isUnfolded: boolean;
@@ -55,7 +55,7 @@ class StudyPassages extends LitElement {
 
   #measure(): void {
     const text = this.renderRoot.querySelector('.folded');
-    if (text !== null) this.isClipped = text.scrollHeight > text.clientHeight + 1;
+    if (!this.isUnfolded) this.isClipped = text !== null && text.scrollHeight > text.clientHeight + 1;
   }
 
   protected override render(): TemplateResult {
@@ -66,10 +66,9 @@ class StudyPassages extends LitElement {
       (passage, k) =>
         html`<div class="other"><div class="head">${this.#source(passage, k + 1)}${this.#excludeButton(k + 1)}</div>${this.#text(passage, k + 1, false)}</div>`,
     );
-    return html`<section aria-label="From your study notes">
+    return html`<section aria-label="From your study notes" title=${isGuess ? HINT_TOOLTIP : nothing}>
       <div class="head">${this.#source(best!, 0)}${this.#othersButton(total - 1)}${this.#foldButton()}${this.#excludeButton(0)}</div>
       ${this.#text(best!, 0, !this.isUnfolded)}
-      ${isGuess ? html`<p class="hint" title=${HINT_TOOLTIP}>Wrong passage? Use <em>Insert Diagram…</em></p>` : nothing}
       ${otherPassages}
       ${this.showsOthers && unlisted > 0 ? html`<p class="other">${countText(unlisted, 'more passage')} not shown</p>` : nothing}
     </section>`;
@@ -77,7 +76,8 @@ class StudyPassages extends LitElement {
 
   #source({ file, path, heading, line }: QuotedPassage, index: number): TemplateResult {
     const section = heading === '' ? '' : ` › ${heading}`;
-    return html`<button class="source" title="${path}${section}. Open line ${line + 1} to the side" @click=${() => this.#open(index)}>${glyph('note')}<span>${file}${section}</span></button>`;
+    const hint = index === 0 && this.quoted.isGuess === true ? `\n${HINT_TOOLTIP}` : '';
+    return html`<button class="source" title="${path}${section}. Open line ${line + 1} to the side${hint}" @click=${() => this.#open(index)}>${glyph('note')}<span>${file}${section}</span></button>`;
   }
 
   #excludeButton(index: number): TemplateResult {
@@ -98,7 +98,8 @@ class StudyPassages extends LitElement {
       @click=${() => (this.showsOthers = !this.showsOthers)}>${this.showsOthers ? '−' : '+'}${count}</button>`;
   }
 
-  #text({ term, blocks }: QuotedPassage, index: number, isFolded: boolean): TemplateResult {
+  #text({ term, blocks }: QuotedPassage, index: number, isFolded: boolean): TemplateResult | typeof nothing {
+    if (blocks.length === 0) return nothing;
     const onLink = (href: string): void => emit(this, 'open-link', { href, base: '' });
     const link =
       term === undefined
@@ -126,7 +127,7 @@ class StudyPassages extends LitElement {
         overflow-wrap: anywhere;
       }
       section {
-        padding: 0 8px 4px;
+        padding: 0 8px min(4px, var(--passage-lines, 3) * 4px);
         border-inline-start: 3px solid var(--vscode-charts-purple, var(--vscode-focusBorder));
         background: var(--vscode-textBlockQuote-background);
       }
@@ -187,13 +188,9 @@ class StudyPassages extends LitElement {
       .folded {
         display: -webkit-box;
         -webkit-box-orient: vertical;
-        -webkit-line-clamp: 3;
-        max-height: 4.5em;
+        -webkit-line-clamp: max(1, var(--passage-lines, 3));
+        max-height: calc(var(--passage-lines, 3) * 1.5em);
         overflow: hidden;
-      }
-      .hint {
-        margin: 4px 0 0;
-        font-size: 0.85em;
       }
       .other {
         margin-top: 6px;

@@ -3,6 +3,7 @@
  * links, and during a what-if also the advice. If it still does not fit, it follows the text, and is cut between rows.
  */
 import { rowEndsPx } from './figure-rows';
+import { fitPassage } from './passage';
 
 export interface EndingState {
   /** Identifies the ending and the size of the column. */
@@ -25,8 +26,8 @@ interface EndingPlace {
 
 /** With less room, only the title of a figure would be visible, so the figure follows by scrolling. */
 export const MIN_FIGURE_PX = 64;
-const EXPANDED = '[aria-expanded=true], details[open]';
-const READERS_TEXTS = '[role=note], fl-note-card, fl-study-passages, .variants';
+const EXPANDED = '[aria-expanded=true], details[open], fl-study-passages:is([unfolded], [shows-others])';
+const READERS_TEXTS = '[role=note], fl-note-card, .variants';
 
 export function createEndingLayout(column: HTMLElement): (state: EndingState) => EndingPlace {
   const part = (selector: string): HTMLElement => column.querySelector(selector)!;
@@ -39,7 +40,10 @@ export function createEndingLayout(column: HTMLElement): (state: EndingState) =>
     const heightPx = column.clientHeight;
     const figurePx = part('.figure-content').offsetHeight;
     const isExpanded = shows(EXPANDED);
+    const hasPassage = shows('fl-study-passages');
+    if (hasPassage) fitPassage(column, 0);
     if (!holdsControls && !isExpanded) fitRule(heightPx - figurePx);
+    if (hasPassage) fitPassage(column, figurePx === 0 ? Infinity : heightPx - figurePx - bottomOf('.column-rest'));
     const held = isWhatIf && original?.key === key ? original : undefined;
     const textPx = bottomOf('.column-rest');
     const rowEnds = rowEndsPx(part('.figure-content'));

@@ -5,6 +5,7 @@
  */
 import { MIN_FIGURE_PX, createEndingLayout } from './ending';
 import { createExcerptFit } from './excerpt';
+import { fitPassage } from './passage';
 import { highestPx } from './probe';
 
 /** The texts of the stops that have a chapter note. */
@@ -28,8 +29,6 @@ export interface ColumnContent {
 
 /** The heading and the first lines of a chapter note: in lines, and as a share of the column. */
 const MIN_NOTE = { lines: 6.5, share: 0.31 };
-/** The height of a folded passage with its source. */
-const PASSAGE_LINES = 5.5;
 const FIGURE_PADDING_PX = 8;
 /** One very long text moves the note at its own stop, instead of hiding it at all others. */
 const MAX_TEXT_SHARE = 0.6;
@@ -126,9 +125,11 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     const textPx = Math.min(measured.textPx, MAX_TEXT_SHARE * heightPx);
     const linePx = parseFloat(getComputedStyle(column).lineHeight);
     const notePx = Math.max(MIN_NOTE.lines * linePx, MIN_NOTE.share * heightPx);
-    const passagePx = content!.hasPassage === true ? PASSAGE_LINES * linePx : 0;
-    const roomPx = Math.min(figurePx, heightPx - textPx - passagePx - notePx);
+    const roomPx = Math.min(figurePx, heightPx - textPx - notePx);
     const hasRoom = roomPx >= Math.min(figurePx, MIN_FIGURE_PX);
+    const showsFigure = hasRoom && figurePx > 0;
+    if (content!.hasPassage === true)
+      fitPassage(column, showsFigure ? heightPx - textPx - notePx - figurePx : Infinity);
     setLength('--text-height', Math.round(textPx));
     return fitNoteAbove(Math.round(heightPx - (hasRoom ? roomPx : 0)));
   }

@@ -27,7 +27,7 @@ export async function annotateStudyNotes(workbench: Workbench): Promise<void> {
   await activeTab(page, shortNameOf('own-write-vanishes')!).first().waitFor();
   const view = await workbench.webview('.diagram path.mark');
   const passage = view.getByRole('region', { name: 'From your study notes' });
-  await passage.getByRole('button', { name: 'read after write', exact: true }).waitFor();
+  await passage.getByRole('button', { name: 'club-notes.md' }).waitFor();
   await view.locator('.diagram .view').press('a');
   await view.getByText('saves in own-write-vanishes.notes.md').waitFor();
   await addNote(view, OWN_NOTE);
@@ -65,8 +65,10 @@ async function followPassage(workbench: Workbench, passage: Locator): Promise<vo
   const line = workbench.readFile(NOTES).split('\n').indexOf(BULLET);
   await statusBarItem(workbench.page, `Ln ${line + 1}, Col 1`).waitFor();
   await workbench.execute('cursorEnd');
-  await workbench.execute('type', { text: 's' });
-  await passage.getByRole('button', { name: 'read after writes' }).waitFor();
+  const explanation = ' means that a user always sees the posts that they have written.';
+  await workbench.execute('type', { text: explanation });
+  await passage.getByText(explanation).waitFor({ state: 'attached' });
+  await workbench.execute('cursorMove', { to: 'left', value: explanation.length, select: true });
   await workbench.execute('deleteLeft');
   await workbench.execute('workbench.action.files.save');
 }
