@@ -57,7 +57,7 @@ scenarios:
     question:
       title: "Short canary phase: a sample of three requests"
       setup: User 22 sends the canary’s third request; the first two are not drawn. Each request fails with a probability of 20%.
-      ask: How often does this test miss the bug?
+      ask: How often do three requests miss the bug?
       choices:
         - text: In about 1% of releases.
           reason: That is how often all three requests fail. The test misses the bug if all three succeed.
@@ -97,7 +97,7 @@ scenarios:
   canary-long:
     name: Longer canary phase
     replaces: canary-rolled-back
-    introduction: The *sample size* is the number of requests that a canary serves before the decision. The same users visit, and the same bug fails one request in five. But the sample size is now 15 instead of 3.
+    introduction: The *sample size* is the number of requests that a canary serves before the decision. The server “canary” runs a new version, whose bug fails one request in five. The sample size is now 15 instead of 3.
     question:
       title: "Longer canary phase: a sample of 15 requests"
       setup: A sample of 15 requests finds this bug in 96% of releases. Suppose that the next bug is much rarer.
@@ -175,7 +175,7 @@ scenarios:
 
   fan-out-tail-hedged:
     name: Hedged requests
-    introduction: alice requests the same page, and the same backend will be slow. But after 40 ms, the frontend now sends a *hedged request* to a *replica*, another server with the same data.
+    introduction: alice requests a page that needs 100 backends, and one will be slow. But after 40 ms, the frontend now sends a *hedged request* to a *replica*, another server with the same data.
     question:
       title: "Hedged requests: a second request after 40 ms"
       setup: In this run, the hedged request has saved 950 ms. But a response can be slow for different reasons.

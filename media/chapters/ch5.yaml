@@ -133,7 +133,7 @@ scenarios:
 
   replication-semi-synchronous:
     name: Semi-sync replication
-    introduction: With *synchronous* replication to all followers, one crashed follower blocks every write. With *semi-synchronous* replication, the leader waits for only one follower. Here that is whichever standby confirms first. alice sends the same write, and the primary will crash again.
+    introduction: With *synchronous* replication to all followers, one crashed follower blocks every write. With *semi-synchronous* replication, the leader waits for only one follower. Here that is whichever standby confirms first. alice sends a write, and the leader, or primary, will crash.
     question:
       title: "Semi-sync replication: the primary waits"
       setup: Here standby-1 confirmed the write. Suppose that the primary had five standbys, waited for any one of them, and then crashed.
@@ -855,7 +855,7 @@ scenarios:
 
   two-centres-siblings:
     name: Siblings
-    introduction: "A leader can keep both conflicting versions, which are then called *siblings*. To detect a conflict, each cart has a *version vector*: for each leader, the number of its last write that the cart includes. alice and bob make the same two writes."
+    introduction: "A leader can keep both conflicting versions, which are then called *siblings*. To detect a conflict, each cart has a *version vector*: for each leader, the number of its last write that the cart includes. alice and bob each add an item to one cart."
     question:
       title: "Siblings: version vectors with two leaders"
       setup: Suppose that the application merges siblings by taking the union of their items. Here that gives the right cart.

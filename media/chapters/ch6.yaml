@@ -206,7 +206,7 @@ scenarios:
 
   shard-hash-sequential:
     name: Hash partitioning
-    introduction: A *hash function* turns a key into a number that looks random. With *hash partitioning*, that number selects the shard. The router sends the same four readings, with the keys “08:08” to “08:11”.
+    introduction: A *hash function* turns a key into a number that looks random. With *hash partitioning*, that number selects the shard. A router sends four sensor readings, with the keys “08:08” to “08:11”.
     question:
       title: "Hash partitioning: the current time as the key"
       setup: The router could also send one write to each shard with round robin, which uses the shards in turn.
@@ -541,7 +541,7 @@ scenarios:
 
   rebalance-partitions:
     name: Fixed partitions
-    introduction: The same 12,000 keys are now in 120 *fixed partitions* (shards). The *partition map* assigns 40 of them to each of the three nodes. Again, a fourth node joins.
+    introduction: A cluster’s 12,000 keys are in 120 *fixed partitions* (shards). The *partition map* assigns 40 of them to each of the three nodes. Again, a fourth node joins.
     question:
       title: "Fixed partitions: a fourth node joins"
       setup: node-4 now has 30 partitions, like each other node. Suppose that 100 nodes later share these 120 partitions.

@@ -75,7 +75,7 @@ scenarios:
 
   list-journal:
     name: Rollback journal
-    introduction: A *rollback journal* is a second file that keeps the old lines during an update. *Recovery*, the code that runs after a crash, uses it to undo an unfinished update. anna makes the same change, and the power will fail at the same point.
+    introduction: A *rollback journal* is a second file that keeps the old lines during an update. *Recovery*, the code that runs after a crash, uses it to undo an unfinished update. anna changes an item and the sum of her list, and the power will fail.
     question:
       title: "Rollback journal: the same update, with a copy"
       setup: The laptop has overwritten both lines. It would now sync the list, and then delete the journal.
@@ -206,7 +206,7 @@ scenarios:
 
   transfer-crash:
     name: No atomicity
-    introduction: "Isolation is about concurrent clients, but *atomicity* is about failures: either all writes of a transaction take effect, or none does. alice makes the same transfer of 30, and crashes in the middle. bob reads much later."
+    introduction: "Isolation is about concurrent clients, but *atomicity* is about failures: either all writes of a transaction take effect, or none does. alice transfers 30 between two accounts, and crashes in the middle. bob reads much later."
     question:
       title: "No atomicity: alice crashes during a transfer"
       setup: Suppose that alice keeps a log, and repeats her writes after a restart. Assume that she is the only writer.
@@ -306,7 +306,7 @@ scenarios:
 
   transfer-rolled-back:
     name: Client crash
-    introduction: "A client that crashes leaves its write intents in the store, where they block other writers. Another client must *resolve* them: apply them or remove them. alice transfers 30 with intents, and crashes after her first write to “checking”."
+    introduction: "A client that crashes leaves its uncommitted writes, or intents, which block other writers. Another client must *resolve* them: apply or remove them, as the transaction record “transfer 1” says. alice transfers 30, and crashes after her write to “checking”."
     question:
       title: "Client crash: an intent stays in the store"
       setup: bob has aborted the transfer, but he can’t know that alice has crashed. Suppose that she is only paused.
@@ -396,7 +396,7 @@ scenarios:
 
   photos-fresh-names:
     name: Duplicate output
-    introduction: "The service now makes each copy durable before it deletes the original, and it numbers the copies. After a restart, it processes every photo that is still in “input”. This is *at-least-once* processing: no photo is lost, but work can be repeated."
+    introduction: "A service makes a numbered, durable copy of each photo, and then deletes the original. After a restart, it processes every photo that is still in “input”. This is *at-least-once* processing: no photo is lost, but work can be repeated."
     question:
       title: "Duplicate output: a crash before the deletion"
       setup: The service has copied the photo twice, because it crashed before the deletion.
@@ -443,7 +443,7 @@ scenarios:
 
   photos-same-names:
     name: Idempotent recovery
-    introduction: The service now names each copy after its original. A second attempt can find the first copy, so the work is *idempotent*. The power will fail before the original is deleted.
+    introduction: A service copies photos, and now names each copy after its original. A second attempt can find the first copy, so the work is *idempotent*. The power will fail before the original is deleted.
     question:
       title: "Idempotent recovery: the copy already exists"
       setup: After the restart, the service finds both files. It doesn’t know where or why it had stopped.
@@ -577,7 +577,7 @@ scenarios:
 
   isolation-read-skew-prevented:
     name: Snapshot isolation
-    introduction: "alice adds up the same two accounts, while bob transfers 30. Her first statement now takes a *snapshot* of the committed data."
+    introduction: "alice adds up two accounts, while bob transfers 30 between them. Her first statement now takes a *snapshot* of the committed data."
     question:
       title: "Snapshot isolation: two reads and a transfer"
       setup: The database keeps old versions for alice. Suppose that her transaction stays open for a day, and reads nothing else.
@@ -913,7 +913,7 @@ scenarios:
 
   isolation-write-skew-prevented:
     name: SSI
-    introduction: "*Serializable snapshot isolation* (SSI) is serializable without blocking on reads. It is *optimistic*: transactions run on snapshots, and the database records what each has read. It checks for conflicts before a commit. Both doctors try to go home once more."
+    introduction: "*Serializable snapshot isolation* (SSI) is serializable without blocking on reads. It is *optimistic*: transactions run on snapshots, and the database records what each has read. It checks for conflicts before a commit. anna and ben both try to go off call, but one must stay."
     question:
       title: "SSI: two doctors and serializable isolation"
       setup: anna has committed, so ben’s read of her row is stale. Suppose that he had only read, and had updated nothing.

@@ -151,7 +151,7 @@ scenarios:
       title: "Short timeout: a slow node misses a heartbeat"
       setup: Heartbeats are due every second, and the timeout is 1.5 s.
       highlight: [{ kind: timer, name: timeout node-1 }]
-      ask: How late must one heartbeat be to cause such a false suspicion?
+      ask: How late must one heartbeat be for a running node to be suspected?
       choices:
         - text: More than 0.5 s.
           right: true
@@ -340,10 +340,10 @@ scenarios:
   frame-lost-udp:
     name: UDP
     replaces: voice-over-udp
-    introduction: "*UDP* sends each packet once. It has no retransmission. It also has no *flow control*: a receiver can’t slow down the sender. alice makes the same call over UDP, and frame 2 will be lost again."
+    introduction: "*UDP* sends each packet once. It has no retransmission. It also has no *flow control*: a receiver can’t slow down the sender. alice calls bob over UDP, and audio frame 2 will be lost."
     question:
       title: "UDP: a call loses a frame"
-      setup: The call over TCP had every frame. This call has a gap.
+      setup: A call over TCP has every frame. This call has a gap.
       highlight: [{ kind: state, node: bob, role: gap }]
       ask: Why do voice and video calls prefer UDP?
       choices:
@@ -1056,7 +1056,7 @@ scenarios:
     introduction: A *system model* states which faults an algorithm must tolerate. With *crash-stop* faults, a crashed node never returns. With *crash-recovery* faults, it can restart, and keeps only its *stable storage* (disk). With *Byzantine* faults, it can do anything.
     question:
       title: "System models: one replica crashes"
-      setup: replica-2 crashes. bob will read from two of the three replicas.
+      setup: replica-2 has the value 7 only in memory, and crashes. bob will read from two of the three replicas.
       ask: In which case can his read miss the value 7?
       choices:
         - text: If replica-2 restarts quickly.

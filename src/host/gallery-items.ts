@@ -36,7 +36,8 @@ export type Item =
   | ContinueItem
   | { readonly is: 'edition' }
   | ({ readonly is: 'section'; readonly section: PathSection; readonly children: readonly Item[] } & ListedFile)
-  | { readonly is: 'summary'; readonly chapter: Chapter; readonly scenarios: readonly GalleryScenario[] }
+  | { readonly is: 'test'; readonly chapter: Chapter; readonly path: readonly GalleryScenario[] }
+  | { readonly is: 'summary'; readonly chapter: Chapter }
   | { readonly is: 'puzzle'; readonly puzzle: Puzzle; readonly id: string }
   | { readonly is: 'puzzles'; readonly children: readonly Item[] }
   | { readonly is: 'more'; readonly chapter: Chapter; readonly children: readonly Item[] }
@@ -74,9 +75,14 @@ function chapterItem(chapter: Chapter, path: readonly GalleryScenario[], puzzles
     .filter((puzzle) => puzzle.chapter === chapter.id)
     .map((puzzle): Item => ({ is: 'puzzle', puzzle, id: `${chapter.id}/puzzles/${puzzle.id}` }));
   const more: Item = { is: 'more', chapter, children: [...exercises, ...pages, ...offPath(chapter.rest)] };
-  const summary: Item[] =
-    path.length === 0 ? [] : [{ is: 'summary', chapter, scenarios: scenariosIn([...sections, more]) }];
-  return { is: 'chapter', chapter, path, children: [{ is: 'continue', chapter, path }, ...sections, ...summary, more] };
+  const review: Item[] =
+    path.length === 0
+      ? []
+      : [
+          { is: 'test', chapter, path },
+          { is: 'summary', chapter },
+        ];
+  return { is: 'chapter', chapter, path, children: [{ is: 'continue', chapter, path }, ...sections, ...review, more] };
 }
 
 function sectionItem(section: PathSection, chapter: Chapter, path: readonly GalleryScenario[]): Item {

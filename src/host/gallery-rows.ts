@@ -61,12 +61,19 @@ export function treeItem(item: Item, progress: Progress, edition: Edition): Tree
       row.command = { command: 'faultline.openItem', title: 'Open', arguments: [item] };
       return row;
     }
+    case 'test': {
+      const row = new TreeItem('Test yourself', None);
+      row.id = `${item.chapter.id}/test`;
+      const { missed } = tallyOf(progress, item.path, []);
+      row.description = missed > 0 ? `${missed} to try again` : '';
+      row.iconPath = new ThemeIcon('question');
+      row.accessibilityInformation = accessibleLabel(row);
+      row.command = { command: 'faultline.askMissedQuestions', title: 'Open', arguments: [item.chapter.id] };
+      return row;
+    }
     case 'summary': {
       const row = new TreeItem('Summary', None);
       row.id = `${item.chapter.id}/summary`;
-      const sections = item.chapter.pages.flatMap(({ note }) => note.sections);
-      const { missed } = tallyOf(progress, item.scenarios, sections);
-      row.description = missed > 0 ? `${missed} to try again` : '';
       row.iconPath = new ThemeIcon('checklist');
       row.accessibilityInformation = accessibleLabel(row);
       row.command = { command: 'faultline.openSummary', title: 'Open', arguments: [item.chapter.id] };

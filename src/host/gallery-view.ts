@@ -57,7 +57,7 @@ export function registerGalleryView(host: Host): Disposable {
     tree,
     marks,
     commands.registerCommand('faultline.askMissedQuestions', async (chapter: string) =>
-      (await import('./notes/reading/missed-questions')).askMissedQuestions(host, chapter),
+      (await import('./notes/reading/test-panel')).openTest(host, chapter),
     ),
     commands.registerCommand('faultline.openSummary', async (chapter: string) =>
       (await import('./notes/reading/summary-panel')).openSummary(host, chapter),

@@ -45,6 +45,8 @@ export interface Deck {
   readonly summary?: ReaderSummary['tables'] | undefined;
   /** The only content of the deck that *Summary* in the side bar opens. */
   readonly readerSummary?: ReaderSummary;
+  /** The only content of the deck that *Test yourself* in the side bar opens: the cards of one round. */
+  readonly readerTest?: readonly TestCard[];
   /** The sections of the chapter notes that a run or its what-if can show, by `chapter/page#heading`. */
   readonly sections: { readonly [see: string]: ChapterSection };
 }
@@ -188,6 +190,20 @@ export interface CardsUpdate {
   readonly page: string;
   readonly cards: readonly Note[];
 }
+
+/** A lesson's question in *Test yourself*. */
+export interface TestCard {
+  readonly id: string;
+  readonly lesson: LessonText;
+  readonly run: Run;
+  readonly question: Question;
+}
+
+/** The messages that *Test yourself* sends to VS Code. `id` is that of a card. */
+export type TestRequest =
+  | { readonly type: 'tested'; readonly id: string; readonly isRight: boolean }
+  | { readonly type: 'lesson'; readonly id: string }
+  | { readonly type: 'summary' | 'round' };
 
 export interface Question {
   /** Identifies the question of a bundled scenario. A rewording keeps it. */

@@ -1,21 +1,13 @@
-/** The closing page of a chapter, as plain data. The player derives it from its deck, and VS Code from stored progress. */
+/** The closing page of a chapter, as plain data. The player derives it from its deck, and VS Code from the workspace. */
 import type { SummaryTables } from '../notes/course/summary-tables';
 
 export type { CellRun } from '../notes/course/summary-tables';
 
 export interface ChapterSummary {
   readonly tables: SummaryTables;
-  /** Undefined if the reader has answered no question. */
-  readonly missed: readonly MissedQuestion[] | undefined;
   readonly notes: readonly ScenarioNotes[];
   /** In the order of the path. */
   readonly rules: readonly LessonRule[];
-}
-
-export interface MissedQuestion {
-  readonly id: string;
-  readonly title: string;
-  readonly isSkipped?: boolean;
 }
 
 export interface ScenarioNotes {
@@ -42,5 +34,5 @@ export interface ReaderSummary extends ChapterSummary {
 
 /** A click in the summary. `id` is that of an entry in the list that `type` names, or of a cell's run. */
 export type SummaryRequest =
-  | { readonly type: 'missed' | 'notes' | 'rules' | 'cell'; readonly id: string }
-  | { readonly type: 'next' | 'insert' };
+  | { readonly type: 'notes' | 'rules' | 'cell'; readonly id: string }
+  | { readonly type: 'next' | 'insert' | 'test' };

@@ -130,9 +130,8 @@ async function openSummary(window: FakeWindow, chapter: string): Promise<ReaderS
 const clickInSummary = (window: FakeWindow, request: SummaryRequest) =>
   settled(window, window.htmlPanel!.messages.fire(request));
 
-async function askFirstMissed(window: FakeWindow, chapter: string): Promise<void> {
-  const { missed } = await openSummary(window, chapter);
-  await clickInSummary(window, { type: 'missed', id: missed![0]!.id });
+async function testRow(window: FakeWindow, chapter: string): Promise<Row> {
+  return (await rowsOf(window, 'gallery', chapter)).find(({ label }) => label === 'Test yourself')!;
 }
 
 test('a started chapter offers Continue, and its last scenario leads to the summary and the next chapter', async () => {
@@ -141,6 +140,7 @@ test('a started chapter offers Continue, and its last scenario leads to the summ
     'Unreliable networks',
     'Unreliable clocks',
     'Knowledge, truth and lies',
+    'Test yourself',
     'Summary',
     'Puzzles and more scenarios',
   ]);
@@ -151,8 +151,7 @@ test('a started chapter offers Continue, and its last scenario leads to the summ
   await click(window, first!);
   await settled(window, pageOf(window).send({ type: 'predicted', how: 'right' }));
   await settled(window, pageOf(window).send({ type: 'openNext' }));
-  const { rules, missed } = window.htmlPanel!.deck.readerSummary!;
-  expect(missed).toEqual([]);
+  const { rules } = window.htmlPanel!.deck.readerSummary!;
   expect([rules[0]!.name, rules.at(-1)!.name]).toEqual(['Lost reply', 'Safety and liveness']);
   expect(rules.find(({ id }) => id === 'reply-lost')!.rule).toContain('A retry is safe only if');
   await clickInSummary(window, { type: 'next' });
@@ -232,7 +231,7 @@ test('Next finishes a lesson, although it skips the steps before the last', asyn
   expect((await firstRow()).accessibilityInformation!.label).toBe('Lost reply, finished');
 });
 
-test('a chapter marks its missed questions, and asks only those again', async () => {
+test('a chapter marks its missed questions, and Test yourself records new answers', async () => {
   const window = openWindow({});
   const chapter = (): Promise<Row[]> => rowsOf(window, 'gallery', '8.', 'Unreliable networks');
   const answer = async (how: 'right' | 'wrong' | 'seen'): Promise<void> => {
@@ -249,37 +248,27 @@ test('a chapter marks its missed questions, and asks only those again', async ()
     'Partial failure, worth another try',
   ]);
   expect(labels).toContain('Short timeout, unread');
-  expect((await summaryRow(window, '8.')).description).toBe('2 to try again');
+  expect((await testRow(window, '8.')).description).toBe('2 to try again');
 
-  await askFirstMissed(window, '8.');
+  await click(window, await testRow(window, '8.'));
   await settled(window, window.reload());
-  await answer('right');
-  await settled(window, pageOf(window).send({ type: 'openNext' }));
-  expect(activeTab(window).input.uri.path).toContain('cannot-tell-apart');
-  await answer('seen');
-  expect((await summaryRow(window, '8.')).description).toBe('1 to try again');
+  const { deck, webview, messages } = window.htmlPanel!;
+  const { html } = webview;
+  expect(deck.readerTest!.map(({ id }) => id)).toEqual(['reply-lost', 'reply-lost-with-key', 'cannot-tell-apart']);
+  await settled(window, messages.fire({ type: 'tested', id: 'reply-lost', isRight: true }));
+  expect((await testRow(window, '8.')).description).toBe('1 to try again');
+  expect(webview.html === html, 'an answer keeps the page').toBe(true);
+  await settled(window, messages.fire({ type: 'round' }));
+  expect(webview.html === html, 'another round reloads the page').toBe(false);
 });
 
-test('a chapter asks a missed prediction that has left its path, and a missed question of its notes', async () => {
+test('Test yourself counts neither a prediction outside the path nor a question of the notes', async () => {
   const window = openWindow({});
-  const missedText = async (): Promise<unknown> => (await summaryRow(window, '9.')).description;
-  const section = 'ch9/linearizability#linearization-points';
+  const question = 'ch9/linearizability#linearization-points:1';
   await settled(window, window.execute('faultline.openItem', 'quorum-write-back'));
-  await settled(window, pageOf(window).send({ type: 'answered', question: `${section}:1`, how: 'wrong' }));
-  expect(await missedText()).toBe('1 to try again');
+  await settled(window, pageOf(window).send({ type: 'answered', question, how: 'wrong' }));
   await settled(window, pageOf(window).send({ type: 'predicted', how: 'wrong' }));
-  expect(await missedText()).toBe('2 to try again');
-
-  await askFirstMissed(window, '9.');
-  expect(activeTab(window).input.uri.path).toContain('quorum-write-back');
-  expect(pageOf(window).commands.splice(0)).toContain('predict');
-  await settled(window, pageOf(window).send({ type: 'predicted', how: 'right' }));
-
-  await askFirstMissed(window, '9.');
-  expect(activeTab(window).input.uri.path).toContain('quorum-write-back');
-  expect(pageOf(window).commands).toEqual([`showPage ${section}`]);
-  await settled(window, pageOf(window).send({ type: 'answered', question: `${section}:1`, how: 'right' }));
-  expect(await missedText()).toBe('');
+  expect((await testRow(window, '9.')).description).toBe('');
 });
 
 test('a note that is requested for a replaced run opens its form in the what-if', async () => {

@@ -12,10 +12,10 @@ const NEXT: ViewMessage = { type: 'openNext' };
 const task = (index: number): ViewMessage => ({ type: 'showExperiment', experiment: { of: 'task', index } });
 
 /** Answers wrongly, and crashes a node. */
-async function withOwnChange() {
+async function withOwnChange(isAnswered = true) {
   const lesson = await lessonWindow(WITH_KEY);
   const original = lesson.page().events;
-  await lesson.send({ type: 'predicted', how: 'wrong' });
+  if (isAnswered) await lesson.send({ type: 'predicted', how: 'wrong' });
   await lesson.settled(lesson.window.execute('faultline.crashHere', { event: 3 }));
   const { whatIf, events } = lesson.page();
   expect(events).not.toBe(original);
@@ -39,16 +39,15 @@ test('each button starts from the original run, and Next lesson then closes the 
   expect(tabs()).toEqual([expect.not.stringMatching('raft-election')]);
 });
 
-test('Next lesson closes a tab whose control has moved, and Answer again asks its question', async () => {
-  const { page, send, tabs, answerAgain } = await lessonWindow('reply-lost');
+test('Next lesson closes a tab whose control has moved, and its open question is asked again', async () => {
+  const { page, send, tabs, openFromSummary } = await lessonWindow('reply-lost');
   const original = page().events;
-  await send({ type: 'predicted', how: 'wrong' });
   await send({ type: 'request', id: 2, method: 'controls', args: { run: page().run } });
   await send({ type: 'request', id: 2, method: 'setControl', args: { key: 1, control: 1, positions: [0, 1] } });
   expect(page().whatIf).not.toBe('');
   await send(NEXT);
   expect(tabs()).toEqual([WITH_KEY]);
-  await answerAgain();
+  await openFromSummary();
   expect(page()).toMatchObject({ whatIf: '', events: original, commands: ['predict'] });
 });
 
@@ -91,11 +90,11 @@ test('the reader’s own change survives an experiment, a reload and Keep, and i
   expect(page()).toMatchObject(own);
 });
 
-test('Answer again suspends the reader’s own change in a restored tab, until Undo', async () => {
-  const { window, page, send, settled, answerAgain, original, own } = await withOwnChange();
+test('an open question suspends the reader’s own change in a restored tab, until Undo', async () => {
+  const { window, page, send, settled, openFromSummary, original, own } = await withOwnChange(false);
   await send(NEXT);
   await settled(window.reload());
-  await answerAgain();
+  await openFromSummary();
   expect(page()).toMatchObject({ events: original, whatIf: expect.stringContaining('Undo'), commands: ['predict'] });
   await send(task(0));
   await send({ type: 'showExperiment' });

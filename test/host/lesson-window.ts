@@ -34,7 +34,7 @@ export async function lessonWindow(id: string, chapter = 'ch8') {
     send: (message: ViewMessage) => settled(page().send(message)),
     tabs: () => window.tabs.tabs.map(({ input }) => /([\w-]+)\.scenario/.exec(input.uri.path)![1]),
     inSummary,
-    answerAgain: () => inSummary({ type: 'missed', id }),
+    openFromSummary: () => inSummary({ type: 'rules', id }),
   };
 
   async function inSummary(request: SummaryRequest): Promise<void> {

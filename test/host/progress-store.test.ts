@@ -1,13 +1,7 @@
 import { expect, test } from 'vitest';
+import { chooseRound } from '../../src/base/test-round';
 import { openProgressStore } from '../../src/host/notes/reading/progress-store';
-import {
-  NO_PROGRESS,
-  isMissed,
-  withAnswer,
-  withAsked,
-  withReopened,
-  withStepped,
-} from '../../src/notes/course/progress';
+import { NO_PROGRESS, lessonRecords, withAnswer, withStepped, withTested } from '../../src/notes/course/progress';
 
 /** One window's copy of a state. VS Code replicates it as a whole. */
 class State {
@@ -33,7 +27,7 @@ test('merges the old progress of each workspace, with its missed questions', () 
   for (const id of ['a', 'b']) openWindow(profile, oldWorkspace(id));
   const progress = openWindow(profile).read();
   expect(progress.stepped).toEqual(['a', 'b']);
-  expect(progress.stepped.filter((id) => isMissed(progress, id))).toEqual(['a', 'b']);
+  expect(progress.stepped.filter((id) => progress.answered[`predict/${id}`] === 'wrong')).toEqual(['a', 'b']);
 });
 
 test('a reset lasts in a merged workspace, and in one that is opened later', () => {
@@ -81,13 +75,17 @@ test('another window does not undo a reset', () => {
   expect(openWindow(b.state).read().stepped).toEqual(['later']);
 });
 
-test('a delayed copy of an earlier write does not close a reopened question', () => {
-  const { state, update, read } = openWindow();
-  update((now) => withAsked(now, 'a'));
-  const earlier = state.values;
-  update((now) => withReopened(now, ['a']));
-  state.values = earlier;
-  expect(read()).toMatchObject({ asked: [], reopened: ['a'] });
+test('after a reload, the next round has the questions that two windows have missed', () => {
+  const [one, other] = [openWindow(), openWindow()];
+  const round = chooseRound(lessonRecords(one.read(), 'ch8'));
+  for (const [k, id] of round.entries()) one.update((now) => withTested(now, id, k > 1, 1000));
+  other.update((now) => withTested(now, round[0]!, true, 2000));
+  other.update((now) => withTested(now, round[5]!, false, 2000));
+  one.state.values = other.state.values;
+  one.repair();
+  const next = chooseRound(lessonRecords(openWindow(one.state).read(), 'ch8'));
+  expect(next).toHaveLength(8);
+  expect(next.filter((id) => round.includes(id))).toEqual([round[1], round[5]]);
 });
 
 test.each([null, 'text', { stepped: 1, resets: 'x', version: null, revisions: 3 }])(

@@ -47,7 +47,7 @@ describe('reading progress', () => {
   });
 
   test('summarizes progress, and is empty before there is any', () => {
-    const scenarios = [{ id: 'a' }, { id: 'b' }];
+    const scenarios = [{ id: 'a' }, { id: 'reply-lost' }];
     const sections = [{ questions: ['p#a:1'] }, { questions: ['p#b:1', 'p#b:2'] }];
     const summary = (progress = NO_PROGRESS): string => progressTallyText(tallyOf(progress, scenarios, sections));
     expect(summary()).toBe('');
@@ -57,14 +57,15 @@ describe('reading progress', () => {
     );
     const all = ['p#a:1', 'p#b:1', 'p#b:2'].reduce(
       (progress, question) => withAnswer(progress, question, 'seen'),
-      withStepped(withStepped(NO_PROGRESS, 'a'), 'b'),
+      withStepped(withStepped(NO_PROGRESS, 'a'), 'reply-lost'),
     );
     expect([
       isDone(tallyOf(all, scenarios, sections)),
       isDone(tallyOf(NO_PROGRESS, scenarios, sections)),
       isDone(tallyOf(NO_PROGRESS, [], [])),
     ]).toEqual([true, false, false]);
-    const missed = withAnswer(withAnswer(all, 'p#a:1', 'wrong'), 'predict/b', 'wrong');
+    const missed = withAnswer(withAnswer(all, 'p#a:1', 'wrong'), 'predict/reply-lost', 'wrong');
+    expect(summary(withAnswer(all, 'predict/a', 'wrong')), 'outside the paths').toBe(summary(all));
     expect(summary(missed)).toBe('2 of 2 stepped through, 3 of 3 questions, 2 missed');
     expect(isDone(tallyOf(missed, scenarios, sections))).toBe(false);
   });

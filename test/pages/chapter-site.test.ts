@@ -208,7 +208,7 @@ test('each page has a link preview, and an image only if the address of the site
   expect(existsSync(join(root, 'scripts/build', image!))).toBe(true);
 });
 
-test('a chapter begins with its legend, and ends with its missed questions and the next chapter', async () => {
+test('a chapter begins with its legend, and ends with its test and the next chapter', async () => {
   const page = await openIndex(DEVICES.laptop);
   const press = (name: string) => page.getByRole('button', { name }).click();
   await page.getByRole('link', { name: 'Step through this scenario' }).click();
@@ -225,10 +225,11 @@ test('a chapter begins with its legend, and ends with its missed questions and t
   expect(await page.getByRole('main').innerText()).toContain('A retry is safe only if the operation is idempotent');
   expect(await page.locator('.p-rules h3').allInnerTexts()).toEqual(CONTENTS.get('ch8')!.map(({ title }) => title));
   expect(await axeViolations(page)).toEqual([]);
-  await press('Answer again');
+  await press('Test yourself');
   await page.getByRole('group', { name: 'Prediction' }).getByRole('button').nth(1).click();
-  await goToFragment(page, 'summary');
-  expect(await page.getByRole('main').innerText()).toContain('You have missed no question');
+  await press('Next');
+  expect(await page.getByRole('main').innerText()).toContain('1 of 1 right');
+  await press('Summary');
   await press('Next chapter');
   await page.getByRole('link', { name: 'All chapters' }).click();
   await page.waitForURL(`${siteUrl}index.html`);

@@ -46,8 +46,8 @@ async function newPage(viewport: typeof LAPTOP): Promise<Page> {
 async function openEditor(id: string, chapter?: string) {
   const lesson = await lessonWindow(id, chapter);
   const page = await newPage(LAPTOP);
-  const inHost = await connectView(page, site, lesson.window);
-  return { page, answerAgain: () => inHost(lesson.answerAgain) };
+  await connectView(page, site, lesson.window);
+  return { page };
 }
 
 async function openPlayer(id: string, file = 'full.html') {
@@ -153,18 +153,14 @@ describe.each([
   });
 });
 
-test('the editor names the gesture at its step, and Answer again asks in spite of the change', async () => {
-  const { page, answerAgain } = await openEditor('reply-lost-with-key');
+test('the editor names the gesture at its step', async () => {
+  const { page } = await openEditor('reply-lost-with-key');
   await answer(page, 0);
   await pressUntil(page, 'Next', '.rule');
   await page.locator('.diagram .view').press('ArrowLeft');
   await page.locator('.task-dock .task-hint').waitFor();
   await page.keyboard.press('l');
-  await page.locator('.heading').getByText('Idempotency key', { exact: true }).waitFor();
-  await answerAgain();
-  await page.locator('.introduction').waitFor();
-  await answer(page, 2);
-  await expectAnswer(page, ['1', '2', '✓']);
+  await expect.poll(() => page.locator('.heading').getByText('Idempotency key', { exact: true }).count()).toBe(1);
 });
 
 test('the editor returns to the answer after a reload', async () => {

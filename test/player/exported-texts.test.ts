@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { MODELS } from '../../src/models/registry';
 import { CHAPTERS } from '../../src/notes/course/chapters';
 import { LESSONS } from '../../src/notes/course/lessons';
-import { scenariosOfChapter } from '../../src/notes/course/paths';
+import { pathOf } from '../../src/notes/course/paths';
 import { buildDeck } from '../../src/player/build-deck';
 import { FAULT_SECTIONS } from '../../src/why/run-sections';
 import { bundledFiles, bundledGallery } from '../bundled';
@@ -41,7 +41,8 @@ async function exportedSections(sees: readonly string[]): Promise<string[]> {
 }
 
 test.each([...CHAPTERS.keys()])('the scenarios, lessons and cited notes of %s', async (chapter) => {
-  const scenarios = scenariosOfChapter(bundledGallery(), chapter);
+  const own = bundledGallery().scenarios.filter((each) => each.chapter === chapter);
+  const scenarios = [...new Set([...pathOf(bundledGallery(), chapter), ...own])];
   const files = bundledFiles('.scenario.yaml').filter(({ path }) => scenarios.some((each) => each.path === path));
   const texts = [
     ...files.map(({ text }) => text.replace(/^\s*#.*/gm, '')),

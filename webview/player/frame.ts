@@ -19,7 +19,7 @@ import { finishedMark, startOverButton } from './chapter/progress-controls';
 import { runSide, timelineSide } from './side/side';
 import { sentenceBar, stageElement, timelineStage } from './stage/stage';
 import { omissionsTemplate } from './side/step-text';
-import { SUMMARY_TITLE } from './chapter/summary';
+import { SUMMARY_TITLE, TEST_TITLE } from './chapter/summary';
 import { mainPanelState, viewSwitch } from '../ui/view-switch';
 
 /** The width of the panels in the units of the picture. A phone pans across them. */
@@ -45,7 +45,7 @@ function ownPageTemplate(player: Player, progress: PlayerProgress): TemplateResu
 
 function contentsTemplate(player: Player, progress: PlayerProgress): TemplateResult {
   const { title, subtitle, pages, isChapter } = player.deck;
-  const chapterLinks = html`<a href="#legend">${LEGEND_TITLE}</a><a href="#summary">${SUMMARY_TITLE}</a>${indexLink()}`;
+  const chapterLinks = html`<a href="#legend">${LEGEND_TITLE}</a><a href="#test">${TEST_TITLE}</a><a href="#summary">${SUMMARY_TITLE}</a>${indexLink()}`;
   return html`<main class="p-contents">
     <div class="p-top"><p class="p-kicker">${subtitle}${editionLink()}</p>${isChapter ? html`<p class="p-site">${chapterLinks}</p>` : nothing}</div>
     <div class="p-title"><h1>${title}</h1>${addedSwitch(player)}${progress.isEmpty ? nothing : startOverButton(progress)}</div>

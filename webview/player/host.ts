@@ -1,12 +1,12 @@
 /** Connects *Present* to VS Code, where **A** adds a note. An exported page has no host. */
 import { mainEventOf } from '../../src/diagram/structure/moments';
-import type { CardsUpdate, NoteRequest } from '../../src/player/deck';
+import type { CardsUpdate, NoteRequest, TestRequest } from '../../src/player/deck';
 import type { SummaryRequest } from '../../src/player/summary';
 import { shortcutKey } from '../ui/keyboard/shortcut-key';
 import type { Player } from './player';
 
 export interface HostApi {
-  postMessage(request: NoteRequest | SummaryRequest): void;
+  postMessage(request: NoteRequest | SummaryRequest | TestRequest): void;
 }
 
 /** VS Code allows one call for each page. */

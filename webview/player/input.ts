@@ -14,6 +14,8 @@ const SCROLL_SHARE = 0.75;
 export function listenToKeys(player: Player): void {
   addEventListener('keydown', (event) => {
     const { key, target } = event;
+    // Test yourself has its own keys.
+    if (player.ownPage === 'test' && key !== 'Escape') return;
     if ((event.ctrlKey || event.metaKey) && shortcutKey(event) === 'z') return player.undo();
     if (event.ctrlKey || event.altKey || event.metaKey || player.dialog !== undefined || activatesControl(event))
       return;
@@ -76,7 +78,7 @@ export function listenToPointer(player: Player, root: HTMLElement): void {
   );
   root.addEventListener('touchend', ({ changedTouches }) => {
     const end = changedTouches[0];
-    if (start === undefined || end === undefined) return;
+    if (start === undefined || end === undefined || player.ownPage === 'test') return;
     const [dx, dy] = [end.clientX - start.clientX, end.clientY - start.clientY];
     if (Math.abs(dx) > SWIPE_PX && Math.abs(dx) > 2 * Math.abs(dy)) player.moveOneStop(dx < 0 ? 1 : -1);
   });

@@ -21,6 +21,8 @@ import { drawRun, revealTimeline } from './stage/stage';
 import { createStepBar } from './step-bar';
 import { trackSummaryPosition } from './chapter/summary-position';
 import { printChosenViews } from './print';
+import { connectTest } from './test/player-test';
+import { showReaderTest } from './test/reader-test';
 import '../ui/change-menu/change-menu.css';
 import '../ui/lesson/column.css';
 import '../ui/styles/highlight-outline.css';
@@ -28,15 +30,18 @@ import './player.css';
 import './side/ending.css';
 import './chapter/summary.css';
 import './stage/sequence.css';
+import './test/test.css';
 
 function start(deck: Deck): void {
   const root = document.getElementById('player')!;
   if (deck.readerSummary !== undefined) return showReaderSummary(root, deck.title, deck.readerSummary);
+  if (deck.readerTest !== undefined) return showReaderTest(root, deck.title, deck.readerTest);
   const player = new Player(deck, update);
   const progress = restoreProgress(player);
   const stepBar = createStepBar({ move, goTo: (step) => player.goTo(step) });
   const showSliderMarks = attachSliderMarks(stepBar.slider);
   const restoreSummaryPosition = trackSummaryPosition(root);
+  const updateTest = connectTest(root, player, progress);
   let shownPosition = '';
   followFragment(player, deck.start === undefined ? location.hash : `#${deck.start}`);
   listenToKeys(player);
@@ -57,6 +62,8 @@ function start(deck: Deck): void {
     progress.save();
     holdFrameInPlace(root, player);
     updateFragment(player);
+    updateTest();
+    if (player.ownPage === 'test') return;
     // The style sheet applies the switches to the handout.
     document.body.dataset['addedFilter'] = player.addedFilter;
     const openChoice = root.querySelector<HTMLButtonElement>('.choice:enabled');

@@ -44,10 +44,11 @@ import type { ViewChoices } from '../../src/player/view-choices';
 /** The index of a chapter's legend. Its summary follows the pages of the deck. */
 const LEGEND = -1;
 const CONTENTS = -2;
+const TEST = -3;
 /** The max number of steps of a run without stops for which the column reserves space. */
 const MAX_MEASURED_STEPS = 30;
 
-export type OwnPage = 'contents' | 'legend' | 'summary';
+export type OwnPage = 'contents' | 'legend' | 'summary' | 'test';
 
 type AddedFilter = 'all' | 'main' | 'none';
 
@@ -115,6 +116,7 @@ export class Player {
   /** The name of a page that is not in the deck, which is also its URL fragment. */
   get ownPage(): OwnPage | undefined {
     if (this.page !== undefined) return undefined;
+    if (this.pageIndex === TEST) return 'test';
     return this.pageIndex === CONTENTS ? 'contents' : this.pageIndex === LEGEND ? 'legend' : 'summary';
   }
 
@@ -285,6 +287,7 @@ export class Player {
   /** Returns undefined if this deck has no such page. */
   indexOf(name: string): number | undefined {
     if (!this.deck.isChapter) return undefined;
+    if (name === 'test') return TEST;
     return name === 'legend' ? LEGEND : name === 'summary' ? this.deck.pages.length : undefined;
   }
 
@@ -401,11 +404,6 @@ export class Player {
     if (asked?.choice !== NO_CHOICE || asked.question.choices[choice] === undefined) return;
     this.answers.set(asked.question, choice);
     this.goTo(this.step, key);
-  }
-
-  askAgain(pageIndex: number, question: Question): void {
-    this.answers.delete(question);
-    this.#showQuestion(pageIndex, question);
   }
 
   #showQuestion(pageIndex: number, question: Question): void {

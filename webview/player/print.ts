@@ -6,6 +6,7 @@ import type { Player } from './player';
 export function printChosenViews(player: Player): void {
   let isRedrawn = false;
   addEventListener('beforeprint', () => {
+    if (player.ownPage === 'test') return;
     const { deck, views } = player;
     if (!isRedrawn && deck.pages.every((page) => views.of(page) === views.initialOf(page))) return;
     const pages = deck.pages.map((page) => ({ ...page, view: views.of(page) }));

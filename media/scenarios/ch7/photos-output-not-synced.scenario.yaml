@@ -16,7 +16,7 @@ panels:
     - at: { kind: disk, name: sync input/ }
       text: The service has deleted the original. The name of the copy is still not synced.
     - at: { kind: violation }
-      text: A power failure loses the unsynced name, so the disk has no file.
+      text: The unsynced name is lost, so the disk has no file.
 verdict:
   text: The directory of the copy is not synced, so a power failure loses the only copy.
   result: the only copy is lost

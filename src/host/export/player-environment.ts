@@ -27,7 +27,7 @@ import { uriOf } from '../gallery';
 import type { Host } from '../host';
 import { isStudyNotes, studyPath } from '../documents/study-files';
 import { bookEdition } from '../settings';
-import { resultOf } from '../slices';
+import { documentHost } from './document-host';
 import { pathInside } from '../uris';
 import type { LiveRun } from '../view/feed';
 import { keyOf, publishedNotes, publishedReaderNotes } from './publication';
@@ -79,20 +79,13 @@ export async function playerEnvironment(
       const only = 'files' in input && input.files.length === 1 ? Uri.parse(input.files[0]!) : undefined;
       return only && (await shownWhatIf(host.views, only)) ? undefined : readWorkspace();
     },
-    async complete(job) {
-      const result = await resultOf(job, token);
-      if (token.isCancellationRequested) throw new CancellationError();
-      return result!;
-    },
     async studyPathOf(address, markdown) {
       const uri = Uri.parse(address);
       return !isBundled(uri) && (await isStudyNotes(uri, markdown)) ? studyPath({ uri }) : undefined;
     },
     onProgress,
     onDamage: (address, codePage) => reportDamage(Uri.parse(address), codePage),
-    readBuilt: async (name) =>
-      new TextDecoder().decode(await workspace.fs.readFile(Uri.joinPath(host.extensionUri, 'dist', name))),
-    sha256: (bytes) => crypto.subtle.digest('SHA-256', new Uint8Array(bytes)),
+    ...documentHost(host, token),
   };
   return publishedEnvironment(full, publication, (address) => keyOf(Uri.parse(address)));
 }

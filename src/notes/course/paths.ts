@@ -22,11 +22,6 @@ export function isOnPath(id: string): boolean {
   return [...PATHS.values()].some((path) => path.includes(id));
 }
 
-/** Returns a chapter's path, and then its other scenarios, which may have been on the path of an earlier release. */
-export function scenariosOfChapter(gallery: Pick<Gallery, 'scenarios'>, chapter: string): GalleryScenario[] {
-  return [...new Set([...pathOf(gallery, chapter), ...gallery.scenarios.filter((each) => each.chapter === chapter)])];
-}
-
 /** Returns the chapter whose path has a scenario. Its own chapter has priority, and is also the fallback. */
 export function chapterOnPath({ id, chapter }: Pick<GalleryScenario, 'id' | 'chapter'>): string {
   return [chapter, ...PATHS.keys()].find((each) => PATHS.get(each)?.includes(id)) ?? chapter;

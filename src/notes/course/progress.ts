@@ -4,11 +4,13 @@
  */
 import { countText } from '../../base/wording/count';
 import type { Answered } from '../../rpc/messages';
-import { QUESTION_REVISIONS } from './contents';
+import { CONTENTS, QUESTION_REVISIONS, shortNameOf } from './contents';
 import type { GalleryScenario } from './gallery';
 import { predictionKey } from './prediction-key';
 import type { Section } from './sections';
 import { SUCCESSORS } from './successors';
+import { isLater, isTestResult, newResult } from '../../base/test-round';
+import type { LessonRecord, TestResult } from '../../base/test-round';
 
 export { predictionKey };
 
@@ -23,8 +25,8 @@ export interface Progress {
   readonly answered: { readonly [question: string]: Answered };
   /** The chapter from which the last scenario was opened. It decides what follows a scenario of two chapters. */
   readonly chapter?: string;
-  /** Ids of the scenarios whose missed prediction is asked again, until the user answers or skips it. */
-  readonly reopened?: readonly string[];
+  /** The latest results of *Test yourself*, by `predictionKey`. */
+  readonly tested?: { readonly [question: string]: TestResult };
 }
 
 export const NO_PROGRESS: Progress = { opened: [], stepped: [], asked: [], answered: {} };
@@ -39,7 +41,7 @@ const MOVED_PREDICTIONS: ReadonlyMap<string, string> = new Map([
 /** Validates stored progress and drops anything malformed. */
 export function readProgress(stored: unknown): Progress {
   if (stored === null || typeof stored !== 'object') return NO_PROGRESS;
-  const { opened, stepped, asked, answered, chapter, reopened, replaced, revisions } = stored as {
+  const { opened, stepped, asked, answered, chapter, tested, reopened, replaced, revisions } = stored as {
     readonly [key: string]: unknown;
   };
   const answers =
@@ -52,20 +54,30 @@ export function readProgress(stored: unknown): Progress {
     asked: uniqueStrings(asked),
     answered: Object.fromEntries(answers.map(([id, outcome]) => [currentId(id), outcome])) as Progress['answered'],
     ...(typeof chapter === 'string' && { chapter }),
-    ...(Array.isArray(reopened) && { reopened: uniqueStrings(reopened) }),
   };
   const alreadyInherited = uniqueStrings(replaced);
   for (const [predecessor, successor] of SUCCESSORS)
     if (!alreadyInherited.includes(predecessor)) progress = withInherited(progress, predecessor, successor);
-  return withoutReplacedQuestions(progress, revisions);
+  for (const [id, result] of storedResults(tested, reopened))
+    if (isCurrentQuestion(id, revisions)) progress = withResult(progress, id, result);
+  const current = Object.entries(progress.answered).filter(([id]) => isCurrentQuestion(id, revisions));
+  return { ...progress, answered: Object.fromEntries(current) };
+}
+
+/** Releases up to 0.12.0 stored the scenarios whose missed questions were being repeated, as `reopened`. */
+function storedResults(tested: unknown, reopened: unknown): [string, TestResult][] {
+  const missed = uniqueStrings(reopened).map((id): [string, TestResult] => [
+    predictionKey(SUCCESSORS.get(id) ?? id),
+    { isRight: false, atMs: 0 },
+  ]);
+  const results = Object.entries(tested ?? {}).filter((entry): entry is [string, TestResult] => isTestResult(entry[1]));
+  return [...missed, ...results];
 }
 
 /** Releases up to 0.9.0 stored no revisions. Their results stay. */
-function withoutReplacedQuestions(progress: Progress, revisions: unknown): Progress {
-  if (revisions === null || typeof revisions !== 'object') return progress;
-  const answeredRevisions = revisions as Readonly<Record<string, unknown>>;
-  const current = Object.entries(progress.answered).filter(([id]) => answeredRevisions[id] === QUESTION_REVISIONS[id]);
-  return { ...progress, answered: Object.fromEntries(current) };
+function isCurrentQuestion(id: string, revisions: unknown): boolean {
+  if (revisions === null || typeof revisions !== 'object') return true;
+  return (revisions as Readonly<Record<string, unknown>>)[id] === QUESTION_REVISIONS[id];
 }
 
 /**
@@ -76,13 +88,14 @@ export function progressToStore(progress: Progress): object {
   return { ...progress, replaced: [...SUCCESSORS.keys()], revisions: QUESTION_REVISIONS };
 }
 
-/** Adds what only `older` has, and keeps the better result of each question. Returns `newer` if that adds nothing. */
+/** Adds what only `older` has, and keeps the better answer and the later test. Returns `newer` if that adds nothing. */
 export function mergeProgress(newer: Progress, older: Progress): Progress {
   let merged = newer;
   for (const name of older.opened) merged = withOpened(merged, name);
   for (const id of older.stepped) merged = withStepped(merged, id);
-  for (const id of older.asked) if (newer.reopened?.includes(id) !== true) merged = withAsked(merged, id);
+  for (const id of older.asked) merged = withAsked(merged, id);
   for (const [id, outcome] of Object.entries(older.answered)) merged = withAnswer(merged, id, outcome);
+  for (const [id, result] of Object.entries(older.tested ?? {})) merged = withResult(merged, id, result);
   const chapter = newer.chapter ?? older.chapter;
   return chapter === undefined ? merged : withChapter(merged, chapter);
 }
@@ -98,7 +111,6 @@ function withInherited(progress: Progress, predecessor: string, successor: strin
     stepped: substitute(progress.stepped, predecessor, successor),
     asked: substitute(progress.asked, successor),
     answered,
-    ...(progress.reopened && { reopened: substitute(progress.reopened, successor) }),
   };
   return answer === undefined ? inherited : withAnswer(inherited, predictionKey(successor), answer);
 }
@@ -108,9 +120,8 @@ function currentId(question: string): string {
   return scenario === undefined ? question : predictionKey(scenario);
 }
 
-/** Returns true if a prediction is asked again, or if the user has not answered, skipped or stepped through it. */
-export function isPredictionOpen({ stepped, answered, reopened }: Progress, scenario: string): boolean {
-  if (reopened?.includes(scenario) === true) return true;
+/** Returns true if the user has not answered, skipped or stepped through a prediction. */
+export function isPredictionOpen({ stepped, answered }: Progress, scenario: string): boolean {
   return !stepped.includes(scenario) && !Object.hasOwn(answered, predictionKey(scenario));
 }
 
@@ -126,9 +137,23 @@ export function isVisitUnfinished(progress: Progress, scenario: string): boolean
   return asked.includes(scenario) && !stepped.includes(scenario) && answered[predictionKey(scenario)] !== 'seen';
 }
 
-/** Returns true if the user has answered a scenario's prediction, but never correctly. */
-export function isMissed({ answered }: Progress, scenario: string): boolean {
-  return answered[predictionKey(scenario)] === 'wrong';
+/** Whether the latest result of a lesson's question is a miss. Outside the paths, no test could clear one. */
+export function isMissed({ answered, tested }: Progress, scenario: string): boolean {
+  const result = tested?.[predictionKey(scenario)];
+  const isWrong = result === undefined ? answered[predictionKey(scenario)] === 'wrong' : !result.isRight;
+  return isWrong && shortNameOf(scenario) !== undefined;
+}
+
+export function lessonRecords({ stepped, answered, tested }: Progress, chapter: string): LessonRecord[] {
+  return (CONTENTS.get(chapter) ?? []).flatMap(({ title, names }) =>
+    Object.keys(names).map((id) => ({
+      id,
+      section: title,
+      isFinished: stepped.includes(id),
+      answered: answered[predictionKey(id)],
+      tested: tested?.[predictionKey(id)],
+    })),
+  );
 }
 
 /** Records an opened item. Like the other `with…` functions, it returns the same object if nothing changes. */
@@ -156,16 +181,23 @@ export function withAnswer(progress: Progress, question: string, outcome: Answer
 }
 
 /** Records the answer to a prediction, or its skip. Both close it. */
-export function withPrediction(progress: Progress, scenario: string, outcome: Answered): Progress {
-  const next = withAnswer(progress, predictionKey(scenario), outcome);
-  const { reopened = [] } = next;
-  return reopened.includes(scenario) ? { ...next, reopened: reopened.filter((id) => id !== scenario) } : next;
+export function withPrediction(progress: Progress, scenario: string, outcome: Answered, nowMs: number): Progress {
+  const key = predictionKey(scenario);
+  const next = withAnswer(progress, key, outcome);
+  // `answered` keeps a right answer, so only `tested` can record a later miss.
+  const updatesResult = outcome !== 'seen' && (next.tested?.[key] !== undefined || next.answered[key] !== outcome);
+  return updatesResult ? withTested(next, scenario, outcome === 'right', nowMs) : next;
 }
 
-/** Asks these predictions again. They stay missed until the user answers them correctly. */
-export function withReopened(progress: Progress, scenarios: readonly string[]): Progress {
-  // Without an entry in `asked`, a prediction starts again when its scenario is opened from the path.
-  return { ...progress, reopened: scenarios, asked: progress.asked.filter((id) => !scenarios.includes(id)) };
+/** Records an answer in *Test yourself*, which marks no lesson as read. */
+export function withTested(progress: Progress, scenario: string, isRight: boolean, nowMs: number): Progress {
+  const result = newResult(isRight, nowMs, Object.values(progress.tested ?? {}));
+  return withResult(progress, predictionKey(scenario), result);
+}
+
+function withResult(progress: Progress, question: string, result: TestResult): Progress {
+  const { tested } = progress;
+  return isLater(result, tested?.[question]) ? { ...progress, tested: { ...tested, [question]: result } } : progress;
 }
 
 /** Returns true if the user has opened any scenario or page. */
@@ -183,7 +215,7 @@ export interface Tally {
   readonly stepped: number;
   readonly questions: number;
   readonly answered: number;
-  /** The predictions and questions that the user has answered only wrongly. */
+  /** The missed questions of the lessons and of the notes. */
   readonly missed: number;
 }
 

@@ -8,6 +8,7 @@ import type { Html, Question, Run } from '../deck';
 import { fitRun, zoomedToFit } from '../run/fit-run';
 import type { Size } from '../run/fit-run';
 import { openRun } from '../run/open-run';
+import type { OpenRun } from '../run/open-run';
 
 /** The sizes are in the units of the SVG. `heightPx` excludes the heads. */
 export interface QuestionPicture extends Size {
@@ -20,21 +21,29 @@ export interface QuestionPicture extends Size {
   readonly description: string;
 }
 
-/** The length of the dotted lifelines below the last event. */
-const FUTURE_PX = 36;
+/** The space below the last event, for the messages in flight and their labels. */
+const FUTURE_PX = 64;
 /** A main picture scrolls before its text becomes smaller than a label in VS Code. */
 const MIN_PANEL_SCALE = 1;
 
 export function questionPicture(run: Run, question: Question, size: Size, maxScale: number): QuestionPicture {
-  const highlight = { events: [], ...question.highlight, current: question.lastShown };
   const draw = run.panels?.isMain === true ? mainPicture : spaceTimePicture;
-  return draw(run, highlight, size, maxScale);
+  return draw(run, question, size, maxScale);
 }
 
-function spaceTimePicture(run: Run, highlight: StepHighlight, size: Size, maxScale: number): QuestionPicture {
-  const last = highlight.current;
+/** As in its lesson, a question about the result shows its whole step. A delivery would otherwise lack its effect. */
+function lastEventOf({ steps, stepOfQuestion }: OpenRun, question: Question): number {
+  return question.isAfterResult ? steps[stepOfQuestion(question)]!.last : question.lastShown;
+}
+
+function highlightOf({ highlight, lastShown }: Question): StepHighlight {
+  return { events: [], ...highlight, current: lastShown };
+}
+
+function spaceTimePicture(run: Run, question: Question, size: Size, maxScale: number): QuestionPicture {
   const open = fitRun(run, size, maxScale);
-  const heightPx = Math.min(open.heightPx, open.steps[open.stepOf(last)]!.futureY + FUTURE_PX);
+  const last = lastEventOf(open, question);
+  const heightPx = Math.min(open.heightPx, open.steps[open.stepOfQuestion(question)]!.futureY + FUTURE_PX);
   const pastSteps = open.steps.filter(({ events }) => events.every((event) => event <= last && event < resultOf(run)));
   return {
     widthPx: open.widthPx,
@@ -42,7 +51,7 @@ function spaceTimePicture(run: Run, highlight: StepHighlight, size: Size, maxSca
     scale: zoomedToFit({ ...open, heightPx }, size).scale,
     headsPx: HEADS_PX,
     heads: open.heads(last),
-    body: open.drawUntil(last, highlight, false),
+    body: open.drawUntil(last, highlightOf(question), false),
     get description() {
       return pastSteps.map((step) => open.captionOf(open.steps.indexOf(step))).join(' ');
     },
@@ -54,10 +63,11 @@ function resultOf({ decisive }: Run): number {
   return decisive?.event ?? Infinity;
 }
 
-function mainPicture(run: Run, highlight: StepHighlight, size: Size, maxScale: number): QuestionPicture {
-  const { scene, trace } = openRun(run, size.widthPx);
+function mainPicture(run: Run, question: Question, size: Size, maxScale: number): QuestionPicture {
+  const open = openRun(run, size.widthPx);
+  const { scene, trace } = open;
   const layout = fitPanels({ scene, ruler: FIGURE_RULER }, run.panels!, size, maxScale, MIN_PANEL_SCALE);
-  const now = { last: highlight.current, us: trace.t[highlight.current]! };
+  const now = { last: lastEventOf(open, question), us: trace.t[question.lastShown]! };
   const shown = layout.panels.filter((panel) => panel.until?.(now) !== undefined);
   return {
     widthPx: layout.widthPx,
@@ -65,7 +75,7 @@ function mainPicture(run: Run, highlight: StepHighlight, size: Size, maxScale: n
     scale: layout.scale,
     headsPx: 0,
     heads: '',
-    body: `<g class="page-figure">${drawPanels(scene, layout, { now, highlight, showsResult: false })}</g>`,
+    body: `<g class="page-figure">${drawPanels(scene, layout, { now, highlight: highlightOf(question), showsResult: false })}</g>`,
     description: shown.map((panel) => panel.until!(now)!.description).join(' '),
   };
 }

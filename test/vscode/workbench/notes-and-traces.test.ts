@@ -7,10 +7,12 @@ import { previewMarkdown } from './journeys/markdown';
 import { openRecordings } from './journeys/recordings';
 import { followWalkthrough } from './journeys/walkthrough';
 import { annotateStudyNotes } from './journeys/study-notes';
+import { testYourself } from './journeys/test-yourself';
 
 const journey = journeysInWindow({ height: 1000, settings: { 'faultline.live.debug': true } });
 
 journey('opens notes and scenarios from the gallery, and keeps a what-if', browseGallery);
+journey('answers a round of Test yourself by keyboard', testYourself);
 journey('adds a note and opens a log from the walkthrough', followWalkthrough);
 journey('shows diagrams in the Markdown preview', previewMarkdown);
 journey('goes from a bullet in study notes to an annotated diagram, and to their export', annotateStudyNotes);

@@ -2,20 +2,14 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
-import type { Page, Question } from '../../../src/player/deck';
+import type { Page } from '../../../src/player/deck';
 import type { CellLink } from '../../../src/player/html/summary-html';
-import type { LessonRule, MissedQuestion, ScenarioNotes } from '../../../src/player/summary';
-import { NO_CHOICE } from '../../../src/trace/stops';
-import { cellFragment } from '../address';
+import type { LessonRule, ScenarioNotes } from '../../../src/player/summary';
+import { cellFragment, followFragment } from '../address';
 import type { Player } from '../player';
 import { summarySections } from './summary';
 
 type View = TemplateResult | typeof nothing;
-
-interface MissedOnPage extends MissedQuestion {
-  readonly pageIndex: number;
-  readonly question: Question;
-}
 
 export const LEGEND_TITLE = 'How to read the diagrams';
 
@@ -48,14 +42,10 @@ export function legendTemplate({ deck }: Player): TemplateResult {
 export function summaryTemplate(player: Player): TemplateResult {
   const next = siteLink('next');
   const { pages } = player.deck;
-  const missed = missedQuestions(player);
-  const askAgain = (id: string): void => {
-    const { pageIndex, question } = missed!.find((each) => each.id === id)!;
-    player.askAgain(pageIndex, question);
-  };
-  const summary = { tables: player.deck.summary!, missed, notes: pages.flatMap(notesOf), rules: pages.flatMap(ruleOf) };
+  const openTest = (): void => followFragment(player, '#test');
+  const summary = { tables: player.deck.summary!, notes: pages.flatMap(notesOf), rules: pages.flatMap(ruleOf) };
   return html`<div class="p-closing-page">
-    ${summarySections(summary, { askAgain, linkOf: cellLinks(player) })}
+    ${summarySections(summary, { openTest, linkOf: cellLinks(player) })}
     <nav aria-label="Chapters" class="p-site" ?hidden=${siteLink('index') === null}>
       ${next && html`<a href=${next.href}>Next: ${next.title}</a>`}${indexLink()}
     </nav>
@@ -77,20 +67,4 @@ function ruleOf({ id, lesson, section }: Page): LessonRule[] {
 function notesOf({ id, title, run }: Page): ScenarioNotes[] {
   const cards = run?.notes.filter(({ byline }) => byline !== undefined) ?? [];
   return cards.length === 0 ? [] : [{ id, name: title, html: cards.map((card) => card.html).join('') }];
-}
-
-function missedQuestions(player: Player): MissedOnPage[] | undefined {
-  const all = player.deck.pages.flatMap((page, pageIndex) =>
-    (page.run?.questions ?? []).map((question, k) => ({
-      id: `${page.id}/${k}`,
-      title: question.title ?? page.title,
-      isSkipped: player.answers.get(question) === NO_CHOICE,
-      pageIndex,
-      question,
-    })),
-  );
-  const asked = all.filter(({ question }) => player.answers.has(question));
-  return asked.length === 0
-    ? undefined
-    : asked.filter(({ question }) => question.choices[player.choiceOf(question)]?.right !== true);
 }

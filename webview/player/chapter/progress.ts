@@ -3,15 +3,21 @@
  * written, so two tabs do not overwrite each other. Without storage, the progress lasts until the page is closed.
  */
 import { createDigest } from '../../../src/base/hash';
+import type { LessonRecord } from '../../../src/base/test-round';
 import type { Page, Question } from '../../../src/player/deck';
 import { NO_CHOICE } from '../../../src/trace/stops';
 import type { Player } from '../player';
+import { read, write } from './storage';
+import { restoreTestResults } from './test-results';
 
 export interface PlayerProgress {
   readonly isEmpty: boolean;
   /** Whether an earlier visit has left answers. */
   readonly hasRestoredAnswers: boolean;
   isFinished(page: Page): boolean;
+  /** `page` is a lesson. */
+  recordOf(page: Page): LessonRecord;
+  saveTest(question: Question, isRight: boolean): void;
   /** Call after each change of the player. */
   save(): void;
   startOver(): void;
@@ -34,17 +40,24 @@ export function restoreProgress(player: Player): PlayerProgress {
     const choice = Number.parseInt(read(key) ?? '', 10);
     if (choice === NO_CHOICE || question.choices[choice] !== undefined) answers.set(question, choice);
   }
+  const tests = restoreTestResults(new Map(questions.map(({ question, key }) => [question, `${key} tested`])));
   let saved = new Map(answers);
   let hasRestoredAnswers = answers.size > 0;
 
   return {
     get isEmpty() {
-      return answers.size + finished.size === 0;
+      return answers.size + finished.size === 0 && tests.isEmpty;
     },
     get hasRestoredAnswers() {
       return hasRestoredAnswers;
     },
     isFinished: ({ id }) => finished.has(id),
+    recordOf({ id, section, run }) {
+      const question = run!.questions[0]!;
+      const answered = outcomeOf(question, answers.get(question));
+      return { id, section, isFinished: finished.has(id), answered, tested: tests.of(question) };
+    },
+    saveTest: tests.save,
     save() {
       saveAnswers();
       const { page } = player;
@@ -54,6 +67,7 @@ export function restoreProgress(player: Player): PlayerProgress {
       write(finishedKey(page), 'true');
     },
     startOver() {
+      tests.clear();
       for (const { key } of questions) write(key, undefined);
       for (const page of pages) write(finishedKey(page), undefined);
       hasRestoredAnswers = false;
@@ -67,9 +81,17 @@ export function restoreProgress(player: Player): PlayerProgress {
       if (choice === saved.get(question)) continue;
       // A skip must not replace the answer from another tab.
       if (choice !== NO_CHOICE || read(key) === undefined) write(key, choice?.toString());
+      const chosen = question.choices[choice ?? NO_CHOICE];
+      if (chosen !== undefined && tests.of(question) !== undefined) tests.save(question, chosen.right);
     }
     saved = new Map(answers);
   }
+}
+
+function outcomeOf({ choices }: Question, choice: number | undefined): LessonRecord['answered'] {
+  if (choice === undefined) return undefined;
+  if (choice === NO_CHOICE) return 'seen';
+  return choices[choice]!.right ? 'right' : 'wrong';
 }
 
 /** A question of a document has no id, so its text identifies it. */
@@ -78,21 +100,4 @@ function identityOf({ id, ask, choices, deciding }: Question): string {
   const digest = createDigest();
   digest.update(JSON.stringify([deciding, ask, choices.map(({ html }) => html)]));
   return digest.hex();
-}
-
-function read(key: string): string | undefined {
-  try {
-    return localStorage.getItem(key) ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-function write(key: string, value: string | undefined): void {
-  try {
-    if (value === undefined) localStorage.removeItem(key);
-    else localStorage.setItem(key, value);
-  } catch {
-    // The browser denies storage, or the quota is exceeded.
-  }
 }

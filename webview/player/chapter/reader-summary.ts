@@ -8,7 +8,7 @@ export function showReaderSummary(root: HTMLElement, title: string, summary: Rea
   const host = acquireHost();
   const sections = summarySections(summary, {
     linkOf: ({ run, lesson }) => (run === undefined ? lesson && `#rules/${lesson}` : `#cell/${run}`),
-    askAgain: (id) => host?.postMessage({ type: 'missed', id }),
+    openTest: () => host?.postMessage({ type: 'test' }),
     open: (type, id) => host?.postMessage({ type, id }),
   });
   const openTableLink = (click: MouseEvent): void => {

@@ -1,4 +1,4 @@
-/** The closing page of a chapter: its tables, the missed questions, the readers' notes and each lesson's rule. */
+/** The closing page of a chapter: its tables, the readers' notes and each lesson's rule. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
@@ -11,26 +11,27 @@ import { withInlineMarkup } from '../../ui/text/inline-markup';
 type View = TemplateResult | typeof nothing;
 
 export const SUMMARY_TITLE = 'Summary';
+export const TEST_TITLE = 'Test yourself';
 
 export interface SummaryActions {
   readonly linkOf: CellLink;
-  askAgain(id: string): void;
+  openTest(): void;
   /** Replaces the navigation of a link, which opens the last step of its page in the player. */
   open?(list: 'notes' | 'rules', id: string): void;
 }
 
 export function summarySections(summary: ChapterSummary, actions: SummaryActions): TemplateResult {
-  const { tables, missed, notes, rules } = summary;
-  return html`${sectionLinks(summary)}${unsafeHTML(summaryTablesHtml(tables, actions.linkOf))}
-    ${missedTemplate(missed, actions)}${notesTemplate(notes, actions)}
+  const { tables, notes, rules } = summary;
+  return html`${sectionLinks(summary, actions)}${unsafeHTML(summaryTablesHtml(tables, actions.linkOf))}
+    ${notesTemplate(notes, actions)}
     <h2 id="p-rules" tabindex="-1">The rules</h2>
     ${rulesTemplate(rules, actions)}`;
 }
 
 /** The tables fill several screens, so the sections after them have links. */
-function sectionLinks({ missed = [], notes }: ChapterSummary): TemplateResult {
+function sectionLinks({ notes }: ChapterSummary, actions: SummaryActions): TemplateResult {
   return html`<nav class="p-summary-links" aria-label="Sections of the summary">
-    ${missed.length === 0 ? nothing : sectionLink(`Missed questions (${missed.length})`, 'p-missed')}
+    <button class="p-link" @click=${actions.openTest}>${TEST_TITLE}</button>
     ${notes.length === 0 ? nothing : sectionLink('Notes', 'p-notes')}${sectionLink('The rules', 'p-rules')}
   </nav>`;
 }
@@ -50,19 +51,6 @@ function rulesTemplate(rules: readonly LessonRule[], actions: SummaryActions): T
   return html`<div class="p-rules">${[...sections].map(
     ([title, own]) => html`<h3>${title}</h3><ul>${own.map((each) => ruleItem(each, actions))}</ul>`,
   )}</div>`;
-}
-
-function missedTemplate(missed: ChapterSummary['missed'], actions: SummaryActions): View {
-  if (missed === undefined) return nothing;
-  if (missed.length === 0) return html`<p>You have missed no question.</p>`;
-  return html`<h2 id="p-missed" tabindex="-1">Missed questions</h2>
-    <ul class="p-missed">${missed.map(
-      ({ id, title, isSkipped }) =>
-        html`<li><button @click=${() => actions.askAgain(id)}>
-          <b>${title}</b>
-          <span>${isSkipped ? 'Skipped. Answer it now' : 'Answer again'}</span>
-        </button></li>`,
-    )}</ul>`;
 }
 
 function notesTemplate(notes: readonly ScenarioNotes[], actions: SummaryActions): View {

@@ -19,7 +19,10 @@ function announcementOf({ stop, page, whatIf }: Player): string {
   // The rule is in the live region of the column.
   if (stop?.texts.some(({ kind }) => kind === 'ending')) return spokenAdvice(page!);
   if (stop?.asked === undefined) return '';
-  const { question, choice } = stop.asked;
+  return spokenQuestionOrFeedback(stop.asked.question, stop.asked.choice);
+}
+
+export function spokenQuestionOrFeedback(question: Question, choice: number): string {
   return choice === NO_CHOICE ? spokenQuestion(asPlainText(question)) : spokenFeedback(asPlainText(question), choice);
 }
 

@@ -93,7 +93,7 @@ export function noteTemplate(note: Note): TemplateResult {
   return html`<div class="p-note" role="note">${proseTemplate(note.html)}</div>`;
 }
 
-function proseTemplate(source: string): unknown {
+export function proseTemplate(source: string): unknown {
   return unsafeHTML(htmlWithWholeNames(source));
 }
 

@@ -1,4 +1,4 @@
-/** Builds a chapter's summary from the reader's progress and the notes in the workspace. */
+/** Builds a chapter's summary from its lessons and the notes in the workspace. */
 import { bylineOf } from '../../../base/wording/byline';
 import { pathSectionOf, sectionTitle } from '../../../notes/book/path-sections';
 import { CHAPTERS, chapterName } from '../../../notes/course/chapters';
@@ -6,7 +6,6 @@ import { shortNameOf } from '../../../notes/course/contents';
 import { lessonTextOf } from '../../../notes/course/lessons';
 import { markdownBlocks } from '../../../notes/markdown/note-blocks';
 import { pathOf } from '../../../notes/course/paths';
-import { predictionKey } from '../../../notes/course/progress';
 import { SUMMARIES } from '../../../notes/course/summaries';
 import { cardHtml, noteBodyHtml } from '../../../player/html/note-html';
 import type { LessonRule, ReaderSummary, ScenarioNotes } from '../../../player/summary';
@@ -16,18 +15,13 @@ import { bookEdition } from '../../settings';
 import { groupNotes } from '../lists/note-groups';
 import type { RunGroup } from '../lists/note-groups';
 import { ownNotes } from '../lists/own-notes';
-import { missedQuestionsOf } from './missed-questions';
 
 export async function summaryOf(host: Host, chapter: string): Promise<ReaderSummary> {
-  const { now } = host.progress;
   const gallery = await host.gallery();
   const path = pathOf(gallery, chapter);
-  const missed = missedQuestionsOf(gallery, now, chapter);
-  const hasAnswers = missed.length > 0 || path.some(({ id }) => now.answered[predictionKey(id)] === 'right');
   const next = chapterAfter(chapter);
   return {
     tables: SUMMARIES.get(chapter)!,
-    missed: hasAnswers ? missed : undefined,
     notes: (await annotatedRunsOf(host, chapter)).map(scenarioNotes),
     rules: path.map(({ id }) => ruleOf(chapter, id)),
     next: next && chapterName(next, bookEdition())[1],

@@ -30,13 +30,12 @@ export function trackReadingProgress({ progress, views }: Host): Disposable {
     // A question can hide the rest of the last step.
     if (hasSteppedToEnd && hasEnoughSteps && !isAsked(progress.now, id)) progress.stepped(id);
   });
-  const routeNow = (): string => JSON.stringify([progress.now.chapter, progress.now.reopened]);
-  let route = routeNow();
+  let { chapter } = progress.now;
   return Disposable.from(
-    // The next scenario depends on these fields, which another window can change too.
+    // The next scenario depends on the chapter, which another window can change too.
     progress.onDidChange(() => {
-      if (route === routeNow()) return;
-      route = routeNow();
+      if (chapter === progress.now.chapter) return;
+      chapter = progress.now.chapter;
       for (const view of views.all) view.send({ type: 'nextChanged' });
     }),
     { dispose: () => subscription.dispose() },

@@ -8,7 +8,7 @@ import { shortNameOf } from '../../../notes/course/contents';
 import { markTerms } from '../../../notes/course/mark-terms';
 import { originalsOf } from '../../../notes/course/namesake';
 import { readPage } from '../../../notes/markdown/pages';
-import { nextScenario, scenariosOfChapter } from '../../../notes/course/paths';
+import { nextScenario } from '../../../notes/course/paths';
 import type { ListedScenario, ListedSummary } from '../../../notes/course/paths';
 import { puzzleOfScenario } from '../../../puzzles/catalogue';
 import { poseForVisit, titleOnPath } from '../../../notes/predictions/all';
@@ -111,13 +111,7 @@ export async function predictionOf(host: Host, uri: Uri, run: LiveRun): Promise<
 async function scenarioAfter(host: Host, uri: Uri): Promise<ListedScenario | ListedSummary | undefined> {
   const id = scenarioIdOf(uri);
   if (id === undefined) return undefined;
-  const gallery = await host.gallery();
-  const { chapter = '', reopened = [] } = host.progress.now;
-  // A reader who repeats the missed questions skips the scenarios between them.
-  const scenarios = scenariosOfChapter(gallery, chapter);
-  const at = scenarios.findIndex((each) => each.id === id);
-  const missed = at < 0 ? undefined : scenarios.slice(at + 1).find((each) => reopened.includes(each.id));
-  return missed ? { ...missed, listedIn: chapter } : nextScenario(gallery, id, chapter);
+  return nextScenario(await host.gallery(), id, host.progress.now.chapter);
 }
 
 async function textOf(page: string): Promise<string> {

@@ -10,8 +10,8 @@ import {
   withChapter,
   withOpened,
   withPrediction,
-  withReopened,
   withStepped,
+  withTested,
 } from '../../../notes/course/progress';
 import type { Progress } from '../../../notes/course/progress';
 import type { Answered } from '../../../rpc/messages';
@@ -30,7 +30,7 @@ export interface ReadingProgress extends Disposable {
   followed(chapter: string): void;
   answered(question: string, how: Answered): void;
   predicted(scenario: string, how: Answered): void;
-  reopened(scenarios: readonly string[]): void;
+  tested(scenario: string, isRight: boolean): void;
   reset(): void;
 }
 
@@ -51,8 +51,8 @@ export function createReadingProgress(globalState: Memento, workspaceState: Meme
     asked: (scenario) => update((now) => withAsked(now, scenario)),
     followed: (chapter) => update((now) => withChapter(now, chapter)),
     answered: (question, how) => update((now) => withAnswer(now, question, how)),
-    predicted: (scenario, how) => update((now) => withPrediction(now, scenario, how)),
-    reopened: (scenarios) => update((now) => withReopened(now, scenarios)),
+    predicted: (scenario, how) => update((now) => withPrediction(now, scenario, how, Date.now())),
+    tested: (scenario, isRight) => update((now) => withTested(now, scenario, isRight, Date.now())),
     reset() {
       store.reset();
       announce();

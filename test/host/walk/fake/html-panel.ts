@@ -10,9 +10,11 @@ export class HtmlPanel {
   readonly webview = { html: '', onDidReceiveMessage: this.messages.event };
   readonly onDidDispose = this.#disposed.event;
 
+  readonly viewType: string;
   readonly title: string;
 
-  constructor(title: string) {
+  constructor(viewType: string, title: string) {
+    this.viewType = viewType;
     this.title = title;
   }
 

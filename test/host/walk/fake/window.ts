@@ -347,11 +347,15 @@ export class FakeWindow {
       withProgress: (_: unknown, task: (progress: object, token: object) => unknown) =>
         task(inert, { isCancellationRequested: false, onCancellationRequested: inert }),
       createOutputChannel: () => orInert({ error: (error: unknown) => this.logged.push(error) }),
-      createWebviewPanel: (_: string, title: string) => (this.htmlPanel = new HtmlPanel(title)),
-      registerWebviewPanelSerializer: (_: string, serializer: { deserializeWebviewPanel(panel: HtmlPanel): void }) => {
-        const restored = this.htmlPanel && new HtmlPanel(this.htmlPanel.title);
+      createWebviewPanel: (viewType: string, title: string) => (this.htmlPanel = new HtmlPanel(viewType, title)),
+      registerWebviewPanelSerializer: (
+        viewType: string,
+        serializer: { deserializeWebviewPanel(panel: HtmlPanel): void },
+      ) => {
+        if (this.htmlPanel?.viewType !== viewType) return inert;
+        const restored = new HtmlPanel(viewType, this.htmlPanel.title);
         this.htmlPanel = restored;
-        if (restored !== undefined) void clock.call(() => serializer.deserializeWebviewPanel(restored));
+        void clock.call(() => serializer.deserializeWebviewPanel(restored));
         return inert;
       },
       createTreeView: (id: string, { treeDataProvider }: { treeDataProvider: TreeProvider }) => {

@@ -1,0 +1,66 @@
+/** The tab *Test yourself*. Its page keeps the state of a round, so only a new round replaces the HTML. */
+import { CancellationTokenSource } from 'vscode';
+import type { CancellationToken, WebviewPanel } from 'vscode';
+import { MODELS } from '../../../models/registry';
+import { chapterName } from '../../../notes/course/chapters';
+import type { GalleryScenario } from '../../../notes/course/gallery';
+import { pathOf } from '../../../notes/course/paths';
+import { lessonRecords } from '../../../notes/course/progress';
+import { chooseRound } from '../../../base/test-round';
+import type { TestCard, TestRequest } from '../../../player/deck';
+import { playerHtml } from '../../../player/html/document';
+import { testCardOf } from '../../../player/run/test-card';
+import { openDraft } from '../../../scenario/edit/draft';
+import { loadExtendedFiles } from '../../documents/extended-files';
+import { documentHost } from '../../export/document-host';
+import { readText } from '../../files';
+import { uriOf } from '../../gallery';
+import type { Host } from '../../host';
+import { bookEdition } from '../../settings';
+import { createChapterTabs } from './chapter-tabs';
+import { openOnPath } from './open-on-path';
+
+export const { open: openTest, restore: restoreTest } = createChapterTabs('faultline.test', 'Test yourself', showTest);
+
+async function showTest(host: Host, chapter: string, panel: WebviewPanel): Promise<void> {
+  const closed = new CancellationTokenSource();
+  let rounds = 0;
+  panel.onDidDispose(() => closed.cancel());
+  panel.webview.onDidReceiveMessage((request: TestRequest) => handle(request).catch(host.onError));
+  await startRound();
+
+  async function startRound(): Promise<void> {
+    const html = await roundHtml(host, chapter, closed.token);
+    // VS Code ignores unchanged HTML, and two rounds can have the same cards.
+    if (!closed.token.isCancellationRequested) panel.webview.html = `${html}<!-- round ${++rounds} -->`;
+  }
+
+  async function handle(request: TestRequest): Promise<void> {
+    switch (request.type) {
+      case 'tested':
+        return host.progress.tested(request.id, request.isRight);
+      case 'lesson':
+        return openOnPath(host, chapter, request.id);
+      case 'summary':
+        return (await import('./summary-panel')).openSummary(host, chapter);
+      case 'round':
+        return startRound();
+    }
+  }
+}
+
+async function roundHtml(host: Host, chapter: string, token: CancellationToken): Promise<string> {
+  const ids = chooseRound(lessonRecords(host.progress.now, chapter));
+  const lessons = pathOf(await host.gallery(), chapter).filter(({ id }) => ids.includes(id));
+  const readerTest = await Promise.all(lessons.map(loadCard));
+  const [subtitle, title] = chapterName(chapter, bookEdition());
+  return playerHtml({ title, subtitle, pages: [], sections: {}, readerTest }, documentHost(host, token), 'webview');
+}
+
+async function loadCard(lesson: GalleryScenario): Promise<TestCard> {
+  const uri = uriOf(lesson);
+  const text = await readText(uri);
+  const opened = openDraft(text, MODELS, (await loadExtendedFiles(uri, text)).files);
+  if (!opened.ok) throw new Error(`The lesson ${lesson.id} cannot be read: ${opened.message}`);
+  return testCardOf(lesson.id, opened.draft.scenario);
+}

@@ -1,0 +1,18 @@
+/** Builds the card of a bundled lesson, without the experiments and remedies that its page needs. */
+import { lessonTextOf } from '../../notes/course/lessons';
+import { PREDICTIONS } from '../../notes/predictions/all';
+import { pinNotes } from '../../notes/user/pins';
+import type { Scenario } from '../../scenario/scenario';
+import { stepsOf } from '../../why/steps';
+import type { TestCard } from '../deck';
+import { embedRun } from './embed-run';
+import { predictionQuestions } from './run-page';
+import { runWithinBudget } from './what-if';
+
+export function testCardOf(id: string, scenario: Scenario): TestCard {
+  const { trace } = runWithinBudget(scenario);
+  const noted = pinNotes(scenario, trace).notes.map(({ event }) => event);
+  const { run } = embedRun(trace, stepsOf(trace, noted));
+  const [question] = predictionQuestions(PREDICTIONS.get(id), trace);
+  return { id, lesson: lessonTextOf(id)!, run, question: question! };
+}

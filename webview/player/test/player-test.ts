@@ -1,0 +1,58 @@
+/** *Test yourself* as the page `#test` of a chapter. A round lasts while the reader visits other pages. */
+import { html, nothing } from 'lit';
+import { runToEnd } from '../../../src/base/job';
+import { chooseRound } from '../../../src/base/test-round';
+import type { TestCard } from '../../../src/player/deck';
+import { markupHtml } from '../../../src/player/html/html';
+import { answerHtml, answerSheet, questionSheets } from '../../../src/player/html/question-sheets';
+import { followFragment } from '../address';
+import type { PlayerProgress } from '../chapter/progress';
+import type { Player } from '../player';
+import { Round } from './round';
+import { createTestPage } from './test-page';
+
+/** Call the result after each change of the player. It renders the page if that is the current one. */
+export function connectTest(root: HTMLElement, player: Player, progress: PlayerProgress): () => void {
+  const { title, pages } = player.deck;
+  const lessons = pages.filter(({ section, run }) => section !== undefined && run?.questions[0] !== undefined);
+  let round: Round | undefined;
+  // A webview cannot print.
+  const printButton =
+    'acquireVsCodeApi' in globalThis
+      ? nothing
+      : html`<button class="p-link p-insert" @click=${() => print()}>Print</button>`;
+  const show = createTestPage(root, {
+    title,
+    links: html`${printButton}<a href="#contents" aria-label="Contents">☰</a>`,
+    openLesson: (id) => followFragment(player, `#${id}/1`),
+    openSummary: () => followFragment(player, '#summary'),
+    startRound: () => show((round = newRound())),
+  });
+  addEventListener('beforeprint', () => player.ownPage === 'test' && printRound(title, round!.cards));
+
+  return () => {
+    if (player.ownPage === 'test') show((round ??= newRound()));
+    else if (round?.hasResults === false || progress.isEmpty) round = undefined;
+  };
+
+  function newRound(): Round {
+    const ids = chooseRound(lessons.map(progress.recordOf));
+    const cards = lessons
+      .filter(({ id }) => ids.includes(id))
+      .map(({ id, lesson, run }) => ({ id, lesson: lesson!, run: run!, question: run!.questions[0]! }));
+    return new Round(cards, ({ question }, isRight) => progress.saveTest(question, isRight));
+  }
+}
+
+/** The style sheet prints this part of the handout alone. */
+function printRound(title: string, round: readonly TestCard[]): void {
+  const cards = round.map(({ lesson, run, question }) => ({
+    introduction: markupHtml(lesson.introduction),
+    run,
+    question,
+    answer: answerHtml(question),
+  }));
+  const sheets = runToEnd(questionSheets(title, cards)) + answerSheet(cards);
+  document.querySelector('.p-printed-round')?.remove();
+  document.getElementById('handout')!.insertAdjacentHTML('beforeend', `<div class="p-printed-round">${sheets}</div>`);
+}
