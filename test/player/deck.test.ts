@@ -368,7 +368,7 @@ describe('files', () => {
       true,
     ]);
     expect(answers).toContain('<ol><li><p>Two.</p></li><li>');
-    expect([pages!.match(/p-answer-number /g)!.length, answers!.match(/<li>/g)!.length]).toEqual([2, 2]);
+    expect([pages!.match(/p-answer-number/g)!.length, answers!.match(/<li>/g)!.length]).toEqual([2, 2]);
   });
 
   test('a long story says what it omits, and a longer trace is refused', { tags: 'slow' }, async () => {
