@@ -24,6 +24,7 @@ import { BOLD_WIDTH_FACTOR } from './frame/ruler';
 import { withStrips } from './strips/layout';
 import { fitStrips, textsAtRows } from './strips/place';
 import { BREAK_ROW_PX } from './strips/breaks';
+import { displayName } from '../trace/names';
 
 /** Range of the distance between two rows, unless their content needs more. */
 export const STORY_ROW_PX = { min: 20, max: 60 };
@@ -93,7 +94,9 @@ export function fitLanes(
   widthPx: number,
   markersPx = 0,
 ): Lanes {
-  const names = Array.from({ length: lanes.count }, (_, index) => scene.columns.nodes[nodeAt(lanes, index)]!.id);
+  const names = Array.from({ length: lanes.count }, (_, index) =>
+    displayName(scene.columns.nodes[nodeAt(lanes, index)]),
+  );
   const gutterPx = gutterPxOf(scene, axis, ruler) + markersPx;
   const minLanePx = minLanePxFor(names, (word) => ruler.widthPx(word) * NAME_SCALE + NAME_PAD_PX);
   const sparePx = (lanePx: number): number => widthPx - gutterPx - lanes.count * lanePx;

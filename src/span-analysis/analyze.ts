@@ -10,14 +10,16 @@ import { rpcStatus, textOf } from '../spans/attributes';
 import { linkSpans } from '../spans/link-spans';
 import type { LinkOptions, LinkedSpans } from '../spans/link-spans';
 import type { Span, SpanNote } from '../spans/span';
-import { GENERIC } from '../spans/error-patterns';
 import { causesOf, clearHarmlessFailures } from './failures';
 import { findingsOf } from './findings';
 import { repeatedCallsOf } from './repeated-calls';
 import { retriesOf } from './retries';
-import { errorText, logText, spanError } from '../spans/span-error';
+import { errorText, logText } from '../spans/span-error';
 import { hasFlag, spanGraphOf, spansWith } from './span-graph';
 import type { SpanGraph } from './span-graph';
+import { errorTableOf, reportedError } from './reported-errors';
+import type { ErrorTable } from './reported-errors';
+import { hideDuplicateToolCalls } from './tool-calls';
 
 /** The relation between the spans and the events that were built from them. */
 export interface SpanEvents {
@@ -32,6 +34,7 @@ export interface SpanEvents {
 }
 
 const MISSING_ROOT = '(root span missing)';
+const NO_ERRORS: ErrorTable = { errors: [], errorOfSpan: new Int32Array(0) };
 
 /** Analyzes at least one span without building events. Times are relative to the root's start. */
 export function* analyzeSpans(spans: readonly Span[], options: LinkOptions = {}): Generator<void, Explanation> {
@@ -39,7 +42,7 @@ export function* analyzeSpans(spans: readonly Span[], options: LinkOptions = {})
 }
 
 export function* explainSpans(linked: LinkedSpans, events?: SpanEvents): Generator<void, Explained> {
-  const graph = yield* spanGraphOf(linked);
+  const graph = yield* spanGraphOf(linked, events?.peerLane);
   const { spans, root, parent, role, flags, texts, service, name, start, end } = graph;
   const logs = yield* logsBySpan(linked);
   const logsOf = (span: number): readonly SpanNote[] => [
@@ -65,6 +68,7 @@ export function* explainSpans(linked: LinkedSpans, events?: SpanEvents): Generat
     name,
     callee: graph.callee,
     lane,
+    laneNames: graph.laneNames,
     peerLane: events?.peerLane ?? none,
     start: start.map(onAxis),
     end: end.map(onAxis),
@@ -83,6 +87,11 @@ export function* explainSpans(linked: LinkedSpans, events?: SpanEvents): Generat
   const failed = !isStep && hasFlag(graph, root, SPAN_FLAG.failed);
   const hasSucceeded = !isStep && hasFlag(graph, root, SPAN_FLAG.succeeded);
   const { trace, attributes } = spans[root]!;
+  // A gRPC call that fails has the HTTP status 200.
+  const rootStatus =
+    (failed ? errorOf(root).status : undefined) ??
+    textOf(attributes, 'http.response.status_code') ??
+    rpcStatus(attributes);
   const explanation: Explanation = {
     summary: {
       trace,
@@ -97,11 +106,13 @@ export function* explainSpans(linked: LinkedSpans, events?: SpanEvents): Generat
       rootMissing: hasFlag(graph, root, SPAN_FLAG.orphan),
     },
     root,
-    status: isStep ? undefined : (textOf(attributes, 'http.response.status_code') ?? rpcStatus(attributes)),
+    status: isStep ? undefined : rootStatus,
     services: serviceCount(graph),
     missingSpans: new Set(spansWith(graph, SPAN_FLAG.orphan).map((i) => `${spans[i]!.trace} ${spans[i]!.parent}`)).size,
     spans: table,
     spanOfEvent: events?.spanOfEvent ?? new Int32Array(0),
+    ...(events === undefined ? NO_ERRORS : yield* errorTableOf(graph, errorOf)),
+    duplicateLanes: events === undefined ? [] : hideDuplicateToolCalls(graph, table),
     path,
     time,
     after,
@@ -128,18 +139,6 @@ export function* explainSpans(linked: LinkedSpans, events?: SpanEvents): Generat
       process: span.process.attributes,
     };
   }
-}
-
-/** Returns the error of a span for a finding. The SDK for Node.js records a gRPC server's message only at its client. */
-function reportedError({ spans, parent, outcomes }: SpanGraph, span: number, logs?: readonly SpanNote[]): SpanError {
-  const error = spanError(spans[span]!, logs);
-  const isResponder = outcomes.callee[parent[span]!] === span && outcomes.of[parent[span]!] === OUTCOME.answered;
-  const { attributes } = spans[isResponder ? parent[span]! : span]!;
-  return {
-    ...error,
-    message: error.message ?? textOf(attributes, 'grpc.error_message'),
-    detail: GENERIC.test(error.detail ?? '') ? undefined : error.detail,
-  };
 }
 
 /** Returns the most severe status of a trace whose root did not fail. */

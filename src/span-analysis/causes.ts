@@ -7,8 +7,8 @@
  */
 import { httpCode, rpcStatus } from '../spans/attributes';
 import { OUTCOME } from '../spans/call-outcomes';
-import { DEFECT, GENERIC, INTERRUPTED, MISS, TIMEOUT } from '../spans/error-patterns';
-import { wasInterrupted } from '../spans/outcome';
+import { CANCELLED, DEFECT, GENERIC, INTERRUPTED, MISS, TIMEOUT } from '../spans/error-patterns';
+import { lacksStatus, wasInterrupted } from '../spans/outcome';
 import type { Span } from '../spans/span';
 import { spanError } from '../spans/span-error';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/span-report/explanation';
@@ -55,6 +55,13 @@ export function isInterruption(span: Span): boolean {
   return (
     wasInterrupted(span) || rpcStatus(span.attributes) === 'DEADLINE_EXCEEDED' || INTERRUPTED.test(textOfError(span))
   );
+}
+
+/** Returns whether the client cancelled a call, and recorded no time limit as the reason. */
+export function isCancellation(span: Span): boolean {
+  const [status, text] = [rpcStatus(span.attributes), textOfError(span)];
+  if (TIMEOUT.test(text)) return false;
+  return status === undefined ? CANCELLED.test(text) || lacksStatus(span) : CANCELLED.test(status);
 }
 
 /** Returns whether a call got no response before its time limit. */

@@ -8,6 +8,7 @@ import type { SpanError } from '../trace/span-report/explanation';
 import { sortSpans } from '../trace/span-report/sort-spans';
 import { causeOf, isInterruption, isMiss, reasonOf } from './causes';
 import { messagePattern } from './message-pattern';
+import { isHandler } from './reruns';
 import type { Retries } from './retries';
 import { hasFlag, spansWith } from './span-graph';
 import type { SpanGraph } from './span-graph';
@@ -87,8 +88,9 @@ export function* failuresOf(
     end[span]! > end[fatal]! &&
     end[span]! <= end[root]!;
 
-  /** The finding of a retry has the error of its calls. A server span counts if it adds nothing to that. */
+  /** The finding of a retry has the error of its calls. A server span counts if it adds nothing to that, unless it is rerun. */
   const isAttempt = (span: number): boolean => {
+    if (chainOf[span]! >= 0 && isHandler(graph, span)) return false;
     const call = parent[span]!;
     if (role[span] !== SPAN_ROLE.server || !(chainOf[call]! >= 0) || cause[call] !== span) return chainOf[span]! >= 0;
     const { message, status } = errorOf(span);
@@ -183,6 +185,7 @@ function harmlessFailures(graph: SpanGraph, cause: Int32Array): (span: number) =
     );
   };
   return (span) =>
+    hasFlag(graph, span, SPAN_FLAG.cancelled) ||
     sendsErrorResponse(graph, span) ||
     (isNotFound(span) && (effect[span]! < 0 || isNotFound(effect[span]!))) ||
     (end[span]! >= abandonedAt[span]! - DISCONNECT_LEAD_NS && isInterruption(spans[span]!));

@@ -1,16 +1,19 @@
 /** Builds the findings of a trace, in order of importance. */
 import { addTo } from '../base/structures/collections';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/span-report/explanation';
-import type { Finding, SpanError } from '../trace/span-report/explanation';
+import type { Cancellation, Finding, SpanError } from '../trace/span-report/explanation';
 import { isNeutral, rankOf } from '../trace/span-report/finding-kinds';
 import { namesOf } from '../trace/span-report/focus';
 import { operationName, spanLabel } from '../trace/span-report/operation';
+import { ownName } from '../trace/span-report/party-names';
 import { qualifiedName, shortName } from '../trace/span-report/text';
-import { httpCode, httpStatus, rpcStatus } from '../spans/attributes';
+import { addressOf, httpCode, httpStatus, rpcStatus } from '../spans/attributes';
 import { OUTCOME } from '../spans/call-outcomes';
 import { peerOf } from '../spans/lanes';
 import type { Span } from '../spans/span';
 import { hasOkStatus } from '../spans/span-error';
+import { cancellationsOf } from './cancellations';
+import type { CancelledCalls } from './cancellations';
 import { hasTimedOut } from './causes';
 import { coverageOf } from './coverage';
 import { duplicatesOf } from './duplicates';
@@ -24,6 +27,7 @@ import { partialWritesOf } from './partial-writes';
 import { messageIdOf } from './redeliveries';
 import { poolWaitsOf } from './repeated-calls';
 import type { RepeatedCalls } from './repeated-calls';
+import { isHandler } from './reruns';
 import { isProvenRetry, retryGroupsOf } from './retries';
 import type { Retries } from './retries';
 import { retryWritesOf } from './retry-writes';
@@ -46,6 +50,7 @@ export interface FindingInput {
 }
 
 interface Evidence extends FindingInput {
+  readonly cancellations: readonly CancelledCalls[];
   readonly writes: Writes;
   readonly duplicates: readonly Duplicate[];
   readonly duplicateOf: ReadonlyMap<number, Duplicate>;
@@ -56,7 +61,12 @@ export function* findingsOf(graph: SpanGraph, input: FindingInput): Generator<vo
   const evidence = mayRepeatOrFail(graph, input.retries) ? yield* evidenceOf(graph, input) : undefined;
   const sources = [failureFindings(graph, input)];
   if (evidence !== undefined)
-    sources.push(lateFindings(graph, evidence), executionFindings(graph, evidence), retryFindings(graph, evidence));
+    sources.push(
+      lateFindings(graph, evidence),
+      executionFindings(graph, evidence),
+      retryFindings(graph, evidence),
+      cancellationFindings(graph, evidence),
+    );
   const findings: Finding[] = [];
   for (const source of [...sources, callFindings(graph, input)]) {
     for (const finding of source) {
@@ -94,7 +104,8 @@ function* evidenceOf(graph: SpanGraph, input: FindingInput): Generator<void, Evi
   const duplicates = all.filter(({ operations }) => !isNeutral(operations) || !listed.has(operations[0]!.spans[0]!));
   const duplicateOf = new Map<number, Duplicate>();
   for (const duplicate of duplicates) for (const span of duplicate.spans) duplicateOf.set(span, duplicate);
-  return { ...input, writes, duplicates, duplicateOf, retryWrites };
+  const cancellations = yield* cancellationsOf(graph, input.retries);
+  return { ...input, cancellations, writes, duplicates, duplicateOf, retryWrites };
 }
 
 /** Yields findings, and nothing at the end of a slice. */
@@ -103,7 +114,7 @@ type Findings = Generator<Finding | void, void>;
 function* failureFindings(graph: SpanGraph, { retries, cause, hasRoot, errorOf }: FindingInput): Findings {
   const { root, role, name } = graph;
   const isRootMissing = hasFlag(graph, root, SPAN_FLAG.orphan);
-  const request = qualifiedName(namesOf(graph, root));
+  const request = qualifiedName({ ...namesOf(graph, root), lane: ownName(graph, [root]) });
   const rootName = isRootMissing ? request : 'the root span';
   const hasRootSucceeded = !isRootMissing && hasFlag(graph, root, SPAN_FLAG.succeeded) && hasStatus(graph.spans[root]!);
   const hasResponse = role[root] === SPAN_ROLE.server || role[root] === SPAN_ROLE.client;
@@ -137,13 +148,13 @@ function hasStatus(span: Span): boolean {
 
 /** A client span has the name of the operation that failed, so its service identifies it. */
 function reporterName(graph: SpanGraph, span: number): string {
-  const names = namesOf(graph, span);
-  return graph.role[span] === SPAN_ROLE.client ? `The caller, ${shortName(names.service)},` : qualifiedName(names);
+  const names = { ...namesOf(graph, span), lane: ownName(graph, [span]) };
+  return graph.role[span] === SPAN_ROLE.client ? `The caller, ${shortName(names.lane)},` : qualifiedName(names);
 }
 
 /** The late responses to one request are one finding, which describes the first. */
 function* lateFindings(graph: SpanGraph, { retries, writes, duplicateOf }: Evidence): Findings {
-  const { spans, texts, service, parent, start, end, outcomes } = graph;
+  const { spans, parent, start, end, outcomes } = graph;
   const byRequest = new Map<unknown, number[]>();
   for (const span of yield* lateServersOf(graph, writes.hasCompleted))
     addTo(byRequest, duplicateOf.get(span) ?? retries.chains[retries.chainOf[parent[span]!]!] ?? span, span);
@@ -151,12 +162,20 @@ function* lateFindings(graph: SpanGraph, { retries, writes, duplicateOf }: Evide
     const span = late.sort((a, b) => start[a]! - start[b]!)[0]!;
     const [caller, duplicate] = [parent[span]!, duplicateOf.get(span)];
     const write = duplicate?.write ?? writes.commonTo([span]);
+    // The finding of the cancellation says that the server finished. Only an effect needs a warning.
+    if (hasFlag(graph, caller, SPAN_FLAG.cancelled) && (write ?? duplicate) === undefined) {
+      graph.flags[span]! |= SPAN_FLAG.recovered;
+      continue;
+    }
     const own = write?.spans[write === duplicate?.write ? duplicate.spans.indexOf(span) : 0];
     const { attributes } = spans[caller]!;
     const delayNs = (server: number): number => end[outcomes.lastWork(server)]! - end[parent[server]!]!;
     const maxDelayNs = late.reduce((max, server) => Math.max(max, delayNs(server)), 0);
     yield Object.assign(base(graph, 'late', late, maxDelayNs), {
-      caller: texts[service[caller]!]!,
+      caller: ownName(
+        graph,
+        late.map((server) => parent[server]!),
+      ),
       ends: late.map((server) => ({ lastSpan: outcomes.lastWork(server), us: delayNs(server) / 1000 })),
       status: httpCode(attributes) >= 400 ? httpStatus(attributes) : undefined,
       isDisconnected: outcomes.of[caller] === OUTCOME.broken,
@@ -170,7 +189,7 @@ function* lateFindings(graph: SpanGraph, { retries, writes, duplicateOf }: Evide
 }
 
 function* executionFindings(graph: SpanGraph, { retries, writes, duplicates, duplicateOf }: Evidence): Findings {
-  const { root, texts, service, name } = graph;
+  const { root, name } = graph;
   for (const { spans: executions, messageId, write, operations, isNested } of duplicates) {
     if (isNested || executions.some((span) => hasFlag(graph, span, SPAN_FLAG.late))) continue;
     const named = executions.find((span) => isExecution(graph, span)) ?? write!.spans[0]!;
@@ -183,8 +202,8 @@ function* executionFindings(graph: SpanGraph, { retries, writes, duplicates, dup
   }
   const isReported = (span: number): boolean => duplicateOf.has(span) || hasFlag(graph, span, SPAN_FLAG.late);
   for (const { spans: written, request } of yield* partialWritesOf(graph, retries, writes, isReported)) {
-    const { caller, callee } = partiesOf(graph, request);
-    const target = qualifiedName({ service: callee ?? texts[service[request]!]!, name: spanLabel(graph, request) });
+    const { caller, callee } = partiesOf(graph, [request]);
+    const target = qualifiedName({ service: callee ?? ownName(graph, [request]), name: spanLabel(graph, request) });
     yield Object.assign(base(graph, 'write', written, totalNs(graph, written)), {
       doubt: written.every(writes.doubtOf) ? writes.doubtOf(written[0]!) : undefined,
       names: [...new Map(written.map((write) => [name[write], operationName(graph, write)])).values()],
@@ -200,12 +219,36 @@ function* retryFindings(graph: SpanGraph, { retries, retryWrites, errorOf }: Evi
     const successes = attempts.filter((span) => hasFlag(graph, span, SPAN_FLAG.succeeded)).length;
     yield Object.assign(base(graph, 'retry', attempts, graph.start[last]! - graph.start[first]!), {
       ok: hasFlag(graph, last, SPAN_FLAG.succeeded),
+      isRerun: isHandler(graph, first),
       isProven: isProvenRetry(graph, attempts),
       error: errorOf(attempts.find((span) => isDelivery && hasFlag(graph, span, SPAN_FLAG.failed)) ?? first),
       delivery: isDelivery ? { messageId: messageIdOf(graph, first), successes } : undefined,
       ...retryWrites.get(retries.chainOf[first]!),
       isRecovered: hasFlag(graph, first, SPAN_FLAG.recovered),
       nested: nested.map((chains) => ({ ...base(graph, 'retry', chains.flat(), 0), chains })),
+    });
+  }
+}
+
+/** These need the flag `late`, which `lateFindings` sets. */
+function* cancellationFindings(graph: SpanGraph, { cancellations, errorOf }: Evidence): Findings {
+  const { end, outcomes } = graph;
+  const finishedAfter = (call: number): Cancellation['finished'] => {
+    const server = graph.server[call]!;
+    if (!hasFlag(graph, server, SPAN_FLAG.late)) return [];
+    const lastSpan = outcomes.lastWork(server);
+    return [{ server, lastSpan, us: (end[lastSpan]! - end[call]!) / 1000 }];
+  };
+  for (const { spans, calls, responses } of cancellations) {
+    yield Object.assign(base(graph, 'failure', spans, totalNs(graph, spans)), errorOf(spans[0]!), {
+      cancellation: { calls, responses, finished: spans.flatMap(finishedAfter) },
+      isRecovered: true,
+      fatal: false,
+      timedOut: false,
+      propagatedTo: undefined,
+      succeededRequest: undefined,
+      otherNames: 0,
+      spanErrors: undefined,
     });
   }
 }
@@ -224,23 +267,37 @@ function base<K extends Finding['kind']>(
   ns: number,
   named = spans[0]!,
 ) {
-  const { caller, callee } = partiesOf(graph, named);
-  return { kind, ...namesOf(graph, named), spans, us: ns / 1000, caller, callee };
+  const alike = [named, ...spans.filter((span) => graph.service[span] === graph.service[named])];
+  const { caller, callee } = partiesOf(graph, alike);
+  return { kind, ...namesOf(graph, named), lane: ownName(graph, alike), spans, us: ns / 1000, caller, callee };
 }
 
 function totalNs({ start, end }: SpanGraph, spans: readonly number[]): number {
   return spans.reduce((sum, span) => sum + end[span]! - start[span]!, 0);
 }
 
-/** Returns the two ends of a call. Other spans have neither. */
-function partiesOf(graph: SpanGraph, span: number): Pick<Finding, 'caller' | 'callee'> {
+/** Returns the two ends of the first span, if it is a call. An end is named by its lane if all the calls share it. */
+function partiesOf(graph: SpanGraph, calls: readonly number[]): Pick<Finding, 'caller' | 'callee'> {
   const { spans, texts, service, parent, server, role } = graph;
+  const span = calls[0]!;
   const isCall = hasFlag(graph, span, SPAN_FLAG.call) || role[span] === SPAN_ROLE.client;
   if (!isCall || hasFlag(graph, span, SPAN_FLAG.poolWait)) return {};
-  const own = texts[service[span]!]!;
-  if (server[span]! >= 0) return { caller: own, callee: texts[service[server[span]!]!]! };
+  const own = ownName(graph, calls);
+  const nameOf = (related: Int32Array): string =>
+    ownName(
+      graph,
+      calls.map((call) => related[call]!),
+    );
+  if (server[span]! >= 0) return { caller: own, callee: nameOf(server) };
+  const peer = peerOf(spans[span]!);
   // Some programs record a call to a database under the database's service name.
-  if (parent[span]! >= 0 && service[parent[span]!] !== service[span] && [own, undefined].includes(peerOf(spans[span]!)))
-    return { caller: texts[service[parent[span]!]!]!, callee: own };
-  return { caller: own, callee: peerOf(spans[span]!) };
+  if (
+    parent[span]! >= 0 &&
+    service[parent[span]!] !== service[span] &&
+    [texts[service[span]!], undefined].includes(peer)
+  )
+    return { caller: nameOf(parent), callee: own };
+  const address = addressOf(spans[span]!);
+  const hasOneAddress = address !== undefined && calls.every((call) => addressOf(spans[call]!) === address);
+  return { caller: own, callee: (hasOneAddress ? graph.peerLaneName(span) : undefined) ?? peer };
 }

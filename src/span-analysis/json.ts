@@ -94,8 +94,11 @@ function fieldsOfKind(finding: Finding, spans: readonly Span[]): object {
   const writeJson = (write: Write | undefined): object | undefined =>
     write && { name: write.name, spans: write.spans.map((span) => spans[span]!.id), unknown: write.doubt };
   switch (finding.kind) {
-    case 'failure':
-      return { ...errorJson(finding), fatal: finding.fatal };
+    case 'failure': {
+      const { fatal, cancellation } = finding;
+      const cancelledAfter = cancellation && { responses: cancellation.responses, calls: cancellation.calls };
+      return { ...errorJson(finding), fatal, ...(cancelledAfter && { cancelledAfter }) };
+    }
     case 'late':
       return {
         twice: finding.twice,

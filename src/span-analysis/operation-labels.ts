@@ -30,7 +30,7 @@ const SHAPES: ReadonlyMap<string, RegExp> = new Map(
 const AMBIGUOUS = /;| (?:union|intersect|except) | distinct from .* from /i;
 const EMBEDDED_ID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|(?<![a-z\d])[\da-f]{24,}(?![a-z\d])/gi;
 /** `package.Service/Method`, also as the path of an HTTP request. */
-const GRPC_NAME = /^(?:POST )?\/?(?:\w+\.)+[A-Z]\w*\/(\w+)$/;
+const GRPC_NAME = /^(?:POST |gRPC )?\/?(?:\w+\.)+[A-Z]\w*\/(\w+)$/;
 
 /** Returns `SELECT job` for a normalized statement, or undefined if its table is unclear. A join has its first table. */
 export function sqlLabel(query: string): string | undefined {

@@ -78,7 +78,7 @@ function isDelivery(graph: SpanGraph, consumer: number): boolean {
   return inner.some(isWork);
 }
 
-function isBatch({ name, attributes }: Span): boolean {
+export function isBatch({ name, attributes }: Span): boolean {
   const count = textOf(attributes, 'messaging.batch.message_count');
   return count === undefined ? /batch|bulk/i.test(name) : count !== '1';
 }

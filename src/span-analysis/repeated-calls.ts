@@ -2,7 +2,7 @@
 import { addTo } from '../base/structures/collections';
 import { SLICE, inRanges } from '../base/job';
 import { textOf } from '../spans/attributes';
-import { SPAN_FLAG } from '../trace/span-report/explanation';
+import { AGENT_STEP, SPAN_FLAG } from '../trace/span-report/explanation';
 import { sortSpans } from '../trace/span-report/sort-spans';
 import { renameByKey } from './key-names';
 import { isQuery } from './operations';
@@ -73,13 +73,26 @@ function haveSameTable({ spans }: SpanGraph, calls: readonly number[]): boolean 
   return tables.size === 1 && !tables.has(undefined);
 }
 
+/** Each turn of an agent depends on the previous one, so calls in different turns cannot be batched. */
+function loopScopes({ scope, flags, order, parent }: SpanGraph): Int32Array {
+  if (!flags.some((own) => (own & AGENT_STEP) !== 0)) return scope;
+  const scopes = scope.slice();
+  for (const span of order) {
+    const up = parent[span]!;
+    if (up >= 0 && scope[span] !== up) scopes[span] = (flags[up]! & AGENT_STEP) !== 0 ? up : scopes[up]!;
+  }
+  return scopes;
+}
+
 /** Groups the timed calls by scope, service, name and callee, and returns the large groups. */
 function* alikeCalls(graph: SpanGraph): Generator<void, number[][]> {
-  const { scope, flags } = graph;
+  const { flags } = graph;
+  const scope = loopScopes(graph);
   const byScope = new Map<number, number[]>();
   yield* inRanges(scope.length, (from, to) => {
     for (let i = from; i < to; i++)
-      if ((flags[i]! & (SPAN_FLAG.call | SPAN_FLAG.noStart)) === SPAN_FLAG.call) addTo(byScope, scope[i]!, i);
+      if ((flags[i]! & (SPAN_FLAG.call | SPAN_FLAG.noStart | AGENT_STEP)) === SPAN_FLAG.call)
+        addTo(byScope, scope[i]!, i);
   });
   const groups: number[][] = [];
   let count = 0;

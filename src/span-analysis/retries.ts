@@ -12,6 +12,7 @@ import { sortSpans } from '../trace/span-report/sort-spans';
 import { isMiss } from './causes';
 import { isConflict, splitAtAcceptedConflicts } from './conflicts';
 import { redeliveriesOf } from './redeliveries';
+import { isHandler, rerunsOf, taskIdOf } from './reruns';
 import { TOLERANCE_NS, hasFlag, nameKey } from './span-graph';
 import type { SpanGraph } from './span-graph';
 
@@ -61,6 +62,7 @@ export function* retriesOf(graph: SpanGraph): Generator<void, Retries> {
     }
   }
   for (const deliveries of yield* redeliveriesOf(graph)) chains.push(deliveries);
+  for (const runs of rerunsOf(graph)) chains.push(runs);
   for (const [n, chain] of chains.entries()) for (const attempt of chain) chainOf[attempt] = n;
   return { chains, chainOf };
 }
@@ -101,6 +103,7 @@ export function retryGroupsOf(graph: SpanGraph, { chains, chainOf }: Retries): R
 /** Returns false if the calls may differ in their bodies, which spans do not record. */
 export function isProvenRetry(graph: SpanGraph, [first, second]: readonly number[]): boolean {
   const { spans, outcomes } = graph;
+  if (isHandler(graph, first!)) return taskIdOf(graph, first!) !== undefined;
   const isInsideSdk = !hasFlag(graph, first!, SPAN_FLAG.call);
   const method = textOf(spans[first!]!.attributes, 'http.request.method') ?? '';
   return !HAS_BODY.test(method) || isInsideSdk || resendCount(spans[second!]!) > 0 || outcomes.isForwarded(first!);

@@ -7,8 +7,11 @@ import { httpCode, rpcStatus } from '../spans/attributes';
 import { OUTCOME } from '../spans/call-outcomes';
 import type { CallOutcomes } from '../spans/call-outcomes';
 import { isAwaitedFollower } from '../spans/enclosing-links';
-import { peerOf } from '../spans/lanes';
-import { isConnectionSetup, isDisconnectListener, isPoolWait } from '../spans/queues';
+import { agentStepOf, toolNameOf } from '../spans/gen-ai';
+import { createPeers } from '../spans/peers';
+import type { Peers } from '../spans/peers';
+import { laneLabel, peerOf } from '../spans/lanes';
+import { isConnectionSetup, isDisconnectListener, isEnqueue, isPoolWait } from '../spans/queues';
 import { hasFailed } from '../spans/span-error';
 import { httpName, normalizeQuery, queryOf } from '../spans/span-name';
 import type { Tree } from '../trace/span-report/tree';
@@ -21,6 +24,9 @@ export interface SpanGraph extends Tree {
   readonly root: number;
   readonly outcomes: CallOutcomes;
   readonly lane: Int32Array;
+  readonly laneNames: readonly string[];
+  /** Returns the name of the lane that the diagram has for the peer of a call without a server span. */
+  peerLaneName(call: number): string | undefined;
   /** The nearest server, consumer or call span above each span. It is negative if there is none. */
   readonly scope: Int32Array;
   /** The first server child of each client span, or -1. */
@@ -43,13 +49,30 @@ export interface SpanGraph extends Tree {
 /** The tolerance of all time comparisons. The JavaScript SDK records start times in whole milliseconds. */
 export const TOLERANCE_NS = 1e6;
 
-/** Builds the graph of at least one span. */
-export function* spanGraphOf(recorded: LinkedSpans): Generator<void, SpanGraph> {
+/** Builds the graph of at least one span. `peerLane` is known if the spans have events. */
+export function* spanGraphOf(recorded: LinkedSpans, peerLane?: Int32Array): Generator<void, SpanGraph> {
   const linked = { ...recorded, tree: yield* withNestedDriverSpans(recorded.spans, recorded.tree) };
   const { spans, root, tree, outcomes, lanes } = linked;
   const columns = yield* columnsOf(linked);
   yield;
-  const graph = { spans, root, outcomes, lane: lanes.of, ...tree, ...columns, scope: scopesOf(linked, columns) };
+  const laneNames = lanes.lanes.map((lane) => (lane.isShared === true ? '' : laneLabel(lane)));
+  let peers: Peers | undefined;
+  const peerLaneName = (call: number): string | undefined => {
+    if (hasFlag(columns, call, SPAN_FLAG.enqueue)) return undefined;
+    const peer = lanes.lanes[peerLane?.[call] ?? (peers ??= createPeers(linked)).laneOf(call)];
+    return peer && laneLabel(peer);
+  };
+  const graph = {
+    spans,
+    root,
+    outcomes,
+    lane: lanes.of,
+    laneNames,
+    peerLaneName,
+    ...tree,
+    ...columns,
+    scope: scopesOf(linked, columns),
+  };
   yield;
   if (graph.flags.some((flags) => (flags & (SPAN_FLAG.noStart | SPAN_FLAG.noEnd)) !== 0)) estimateMissingTimes(graph);
   return graph;
@@ -124,7 +147,7 @@ function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: Li
   const labels: string[] = [];
   const textIds = new Map<string, number>();
   const queryIds = new Map<string, number>();
-  const documentIds = new Map<string, number>();
+  const labelledIds = new Map<string, number>();
   const rpcs = new Map<number, Rpc>();
   let previous: Process | undefined;
   const offsets = lanes.lanes.map((_, lane) => clockOffset(lane));
@@ -154,9 +177,20 @@ function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: Li
     const label = isDocumentQuery(query) ? documentLabel(attributes) : undefined;
     if (label === undefined) return id;
     // Equal documents are different operations if their commands or collections differ.
+    return withLabel(id, label);
+  };
+  const withLabel = (id: number, label: string): number => {
     const key = `${id} ${label}`;
-    if (!documentIds.has(key)) documentIds.set(key, addText(texts[id]!, label));
-    return documentIds.get(key)!;
+    if (!labelledIds.has(key)) labelledIds.set(key, addText(texts[id]!, label));
+    return labelledIds.get(key)!;
+  };
+  const readAgentStep = (i: number): void => {
+    const { attributes } = spans[i]!;
+    const step = agentStepOf(attributes);
+    if (step === undefined) return;
+    flags[i]! |= SPAN_FLAG[step];
+    const [text, tool] = [texts[name[i]!]!, step === 'tool' ? toolNameOf(attributes) : undefined];
+    if (tool !== undefined && !text.includes(tool)) name[i] = withLabel(name[i]!, `${text} ${tool}`.trim());
   };
 
   const readSpan = (i: number): void => {
@@ -217,6 +251,10 @@ function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: Li
       const isCall = isCallLike(i);
       if (isCall) readCall(i);
       if (isCall || role[i] === SPAN_ROLE.producer) callee[i] = calleeIdOf(i);
+      if ((flags[i]! & SPAN_FLAG.query) !== 0) continue;
+      if (server[i]! < 0 && (role[i] === SPAN_ROLE.producer || (isCall && isEnqueue(spans[i]!))))
+        flags[i]! |= SPAN_FLAG.enqueue;
+      readAgentStep(i);
     }
   });
   for (const [id, label] of qualifiedRpcLabels(rpcs)) labels[id] = label;

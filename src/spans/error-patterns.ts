@@ -73,3 +73,6 @@ export const CONTENTLESS = /^(?:(?:an |internal |server |unknown )*error(?: occu
 
 /** Messages that an instrumentation or a library writes for any error. */
 export const GENERIC = anyOf(CONTENTLESS, /error of type .* occurred/);
+
+/** Errors with which a client reports its own cancellation. An aborted connection or transaction is none. */
+export const CANCELLED = /cancel|AbortError|ABORT_ERR|ERR_ABORTED|(?:operation|request) (?:was )?aborted/i;

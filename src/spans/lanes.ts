@@ -2,11 +2,17 @@
 import { SLICE } from '../base/job';
 import { nodeName } from '../trace/names';
 import { addressOf, textOf } from './attributes';
+import { laneLabelsOf, servicesIn } from './lane-labels';
 import { laneNamesOf } from './lane-names';
 import type { Log, Process, Span } from './span';
 
 interface Lane {
+  /** The id of the lane's node, which notes and links store. */
   readonly name: string;
+  /** See `TraceNode.label`. */
+  label?: string | undefined;
+  /** True for the lane of a remote agent, which also has the span of its caller. */
+  isShared?: boolean;
   /** True if the lane has no spans of its own. */
   readonly inferred: boolean;
   /** True if the lane is one of several instances of a service. */
@@ -32,6 +38,10 @@ export interface Lanes {
 const MACHINE_ALIASES = ['host.name', 'hostname', 'ip', 'ipv4'];
 const LOOPBACK = /^(?:127\.|::1$|localhost$)/i;
 
+export function laneLabel({ name, label = name }: Lane): string {
+  return label;
+}
+
 /** Assigns the lanes. `parentOf` returns the index of a span's parent, or -1. Processes with only logs come last. */
 export function* lanesOf(
   spans: readonly Span[],
@@ -40,7 +50,7 @@ export function* lanesOf(
   byService = false,
 ): Generator<void, Lanes> {
   const { nameOf: processName, instanceNames, hasInstances, notes } = laneNamesOf([spans, logs], byService);
-  const lanes: { name: string; inferred: boolean; isInstance: boolean; machines: Set<string> }[] = [];
+  const lanes: (Lane & { readonly machines: Set<string> })[] = [];
   const byName = new Map<string, number>();
   const laneNamed = (rawName: string, inferred: boolean): number => {
     const existing = byName.get(rawName);
@@ -74,6 +84,14 @@ export function* lanesOf(
   for (const [lane, processes] of processesOfLane.entries())
     for (const machine of Array.from(processes, machineOf))
       if (machine !== undefined) lanes[lane]!.machines.add(machine);
+  const agentNames = new Set(byService ? [] : agents);
+  const labels = laneLabelsOf(
+    lanes.map((lane, n) => ({ ...lane, isAgent: agentNames.has(lane.name), processes: processesOfLane[n]! })),
+  );
+  for (const [n, lane] of lanes.entries()) {
+    lane.label = labels[n];
+    lane.isShared = agentNames.has(lane.name) && servicesIn(processesOfLane[n]!).length > 1;
+  }
   const ofProcess = (process: Process): number => laneNamed(processName(process), false);
   for (const { process } of logs) ofProcess(process);
   return {

@@ -26,7 +26,7 @@ export interface TraceBuilder {
    */
   setDetailSource(detailOf: (i: number) => EventDetail): void;
   /** Returns the index of a node, adding it if it is new. Returns -1 if `MAX_TRACE_NODES` is reached. */
-  node(id: string, role?: string): number;
+  node(id: string, role?: string, label?: string): number;
   /** Returns the index of a node, or -1. */
   nodeIndex(id: string): number;
   /** Returns the latest send with this message id, or -1. */
@@ -57,7 +57,7 @@ export function createTraceBuilder(
   const pairs = createPairs(log);
   let detailSource = detailOf;
   let current: TraceHeader = { ...header, faultline: 1, unit: 'us', nodes };
-  for (const { id, role } of header.nodes ?? []) node(id, role);
+  for (const { id, role, label } of header.nodes ?? []) node(id, role, label);
 
   const trace: Trace = {
     get header() {
@@ -111,13 +111,13 @@ export function createTraceBuilder(
     },
   };
 
-  function node(rawName: string, role?: string): number {
+  function node(rawName: string, role?: string, label?: string): number {
     const id = nodeName(rawName);
     const existing = indexOf.get(id);
     if (existing !== undefined) return existing;
     if (nodes.length >= MAX_TRACE_NODES) return -1;
     indexOf.set(id, nodes.length);
-    nodes.push(role === undefined ? { id } : { id, role });
+    nodes.push({ id, ...(role !== undefined && { role }), ...(label !== undefined && { label }) });
     return nodes.length - 1;
   }
 }

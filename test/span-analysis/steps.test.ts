@@ -27,7 +27,7 @@ it('tells a failure with its reason and its origin', () =>
   expect(load('one-error-twice').captionsOf()).toEqual([
     'library receives the request “GET /shelf”.',
     'library calls stock: “GET /shelf”. The call fails after 500 ms (430 ms in stock) with status 500: “StockException: shelf 9 is locked”.',
-    'In library, “GET /shelf” fails after 900 ms with status 500. The failure began in stock GET /shelf.',
+    'In library, “GET /shelf” fails after 900 ms with status 500: “StockException: shelf 9 is locked”. The failure began in stock GET /shelf.',
   ]));
 
 it('a failure that begins in a call names the call', () =>

@@ -55,7 +55,9 @@ interface History {
  */
 export function compareNodes(trace: Trace, events: ArrayLike<number>, noted: readonly number[] = []): Likeness[] {
   const { nodes } = trace.header;
-  if (events.length === 0 || events.length > MAX_MOMENT_EVENTS || explainedOf(trace) !== undefined) return [];
+  const explanation = explainedOf(trace)?.explanation;
+  if (explanation !== undefined) return withoutDuplicateLanes(trace, explanation.duplicateLanes, noted);
+  if (events.length === 0 || events.length > MAX_MOMENT_EVENTS) return [];
   const story = new Set(Array.from(events));
   const likeness: Likeness[] = nodes.map((_, like) => ({ like }));
   const canCompare = trace.length <= MAX_EVENTS && nodes.length <= MAX_NODES;
@@ -72,6 +74,19 @@ export function compareNodes(trace: Trace, events: ArrayLike<number>, noted: rea
     }
   const isNeeded = neededNodes(trace, story, canCompare || nodes.length <= MAX_UNCOMPARED_NODES);
   return likeness.map((each, node) => (isNeeded[node] === true ? each : { ...each, isIdle: true }));
+}
+
+/** A span trace keeps all its lanes, except those of hidden tool calls without a note. */
+function withoutDuplicateLanes(
+  { header, node, partner }: Trace,
+  lanes: readonly number[],
+  noted: readonly number[],
+): Likeness[] {
+  if (lanes.length === 0) return [];
+  const notedLanes = new Set(noted.flatMap((event) => [node[event], node[partner[event]!]]));
+  return header.nodes.map((_, like) =>
+    lanes.includes(like) && !notedLanes.has(like) ? { like, isIdle: true } : { like },
+  );
 }
 
 /**

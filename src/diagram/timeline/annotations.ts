@@ -6,6 +6,8 @@ import type { Explanation, Finding, LateFinding, RepeatedFinding, Write } from '
 import { TRACE_STATUSES } from '../../trace/span-report/finding-kinds';
 import { attemptChains, errorsIn, runsInOrder } from '../../trace/span-report/finding-spans';
 import { spanLabel } from '../../trace/span-report/operation';
+import { ownName } from '../../trace/span-report/party-names';
+import { shortReason, withoutRpcPrefix } from '../../trace/span-report/short-reason';
 import { durationText, shortErrorLine, verdictWords } from '../../trace/span-report/text';
 import { oneLine } from '../../base/wording/text';
 import { SENDS, SLICE, barOfSpan, hasOwnBar } from './bars';
@@ -14,6 +16,7 @@ import type { Bars } from './bars';
 /** Max number of brackets. The findings are ordered by importance. */
 const MAX_BRACKETS = 100;
 const MAX_TEXT_CHARS = 300;
+const MAX_ERROR_CHARS = 110;
 const TIMEOUT = /time[d_ ]*-?out|deadline|^status 504/i;
 
 /** A bracket below the repeated calls on one lane. Its label is `prefix`, `name` and `suffix`. */
@@ -99,7 +102,7 @@ export function* annotationsOf(explanation: Explanation, bars: Bars): Generator<
   }
 
   function addError(failed: readonly number[], error: string | undefined): void {
-    const text = error === undefined ? '' : shortText(error);
+    const text = error === undefined ? '' : shortReason(withoutRpcPrefix(error), MAX_ERROR_CHARS);
     for (const span of failed) if (text !== '' && !errors.has(span)) errors.set(span, text);
   }
 
@@ -155,7 +158,8 @@ export function failureClass({ spans }: Explanation, span: number, className: st
 /** Returns the label of a failed call. It says “timeout” only if the error does. */
 export function failedCallText({ spans }: Explanation, { errors }: Annotations, span: number): string {
   const hasFailed = (spans.flags[span]! & SPAN_FLAG.failed) !== 0;
-  const cause = TIMEOUT.test(errors.get(span) ?? '') ? 'timeout' : hasFailed ? 'failed' : 'no response';
+  const outcome = (spans.flags[span]! & SPAN_FLAG.cancelled) !== 0 ? 'cancelled' : hasFailed ? 'failed' : 'no response';
+  const cause = TIMEOUT.test(errors.get(span) ?? '') ? 'timeout' : outcome;
   return `${cause} after ${formatDuration(spans.end[span]! - spans.start[span]!)}`;
 }
 
@@ -170,10 +174,10 @@ export function spanName({ spans }: Explanation, span: number): string {
 
 /** Describes a span in one line, for tooltips and screen readers. */
 export function describeSpan(explanation: Explanation, span: number, annotations?: Annotations): string {
-  const { texts, service, flags } = explanation.spans;
+  const { flags } = explanation.spans;
   const [error, warning] = [annotations?.errors.get(span), annotations?.warnings.get(span)];
   return [
-    `${shortText(texts[service[span]!]!)} ${spanName(explanation, span)}`,
+    `${shortText(ownName(explanation.spans, [span]))} ${spanName(explanation, span)}`,
     durationText(explanation.spans, span),
     ...((flags[span]! & SPAN_FLAG.failed) === 0 ? [] : [error === undefined ? 'failed' : `failed: ${error}`]),
     ...(warning === undefined ? [] : [warning]),

@@ -2,6 +2,7 @@
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { Explanation } from '../../trace/span-report/explanation';
 import { isEventInFocus } from '../../trace/span-report/focus';
+import { isDuplicateMessage } from '../../trace/story/spans';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 import { SLICE, barOnLane } from './bars';
@@ -44,6 +45,7 @@ export function* indexArrows(
   for (let event = 0; event < length; event++) {
     if (event % (4 * SLICE) === 0) yield;
     if (kind[event] !== KIND.send && (kind[event] !== KIND.deliver || partner[event]! >= 0)) continue;
+    if (isDuplicateMessage({ kind, partner }, explanation, event)) continue;
     const other = partner[event]! < 0 ? event : partner[event]!;
     if (!isEventInFocus(explanation, event) || !isEventInFocus(explanation, other)) continue;
     const block = Math.floor((events.push(event) - 1) / BLOCK);

@@ -5,7 +5,7 @@
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { Explanation, SpanTable } from '../../trace/span-report/explanation';
 import { isInFocus } from '../../trace/span-report/focus';
-import { storySpans } from '../../trace/story/spans';
+import { isDuplicateMessage, storySpans } from '../../trace/story/spans';
 import { KIND } from '../../trace/trace';
 import type { Columns } from '../../trace/trace';
 
@@ -138,14 +138,16 @@ function hasLocalParent({ parent, lane }: SpanTable, span: number): boolean {
 /** Finds what each call or producer span sends, and the span that receives it. */
 function* findRequests(
   { length, kind, node, partner }: Columns,
-  { spans, spanOfEvent }: Explanation,
+  explanation: Explanation,
 ): Generator<undefined, { readonly sends: Uint8Array; readonly receivers: Int32Array }> {
+  const { spans, spanOfEvent } = explanation;
   const sends = new Uint8Array(spans.length);
   const receivers = new Int32Array(spans.length);
   for (let event = 0; event < length; event++) {
     if (event % (4 * SLICE) === 0) yield;
     const span = spanOfEvent[event]!;
     if (kind[event] !== KIND.send || span < 0 || node[event] !== spans.lane[span]) continue;
+    if (isDuplicateMessage({ kind, partner }, explanation, event)) continue;
     const arrival = partner[event]!;
     const receiver = arrival < 0 ? span : spanOfEvent[arrival]!;
     if (receiver !== span) {

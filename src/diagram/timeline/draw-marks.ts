@@ -12,6 +12,7 @@ import type { Point, TimelineFrame } from './frame';
 import { LINE_PX, PRIORITY, placesAround } from './labels';
 import { AXIS_PX } from './lane-layout';
 import { firstWhere } from '../../base/structures/binary-search';
+import { isDuplicateMessage } from '../../trace/story/spans';
 
 export const CROSS = 'M-4 -4L4 4M4 -4L-4 4';
 export const LOG_SIGN = 'M0 -4L4 0L0 4L-4 0z';
@@ -165,8 +166,10 @@ function pointOf(
 ): { readonly x: number; readonly y: number; readonly top: number } | undefined {
   const { columns, explanation, bars } = frame.timeline;
   if (event < 0 || event >= columns.length) return undefined;
-  const lane = columns.node[event]!;
-  const row = rowAt(frame, lane, barOnLane(bars, explanation.spanOfEvent[event]!, lane));
+  const span = explanation.spanOfEvent[event]!;
+  // A note on a hidden message is drawn at the bar of its tool.
+  const lane = isDuplicateMessage(columns, explanation, event) ? explanation.spans.lane[span]! : columns.node[event]!;
+  const row = rowAt(frame, lane, barOnLane(bars, span, lane));
   const x = xAt(frame, columns.t[event]!);
   return row === undefined || x < 0 || x > frame.widthPx
     ? undefined

@@ -53,7 +53,8 @@ export function layOutLanes(
 ): LaneLayout {
   const { firstRow } = timeline.rows;
   const visible = Array.from({ length: order?.count ?? firstRow.length - 1 }, (_, k) => order?.nodesAt(k)[0] ?? k);
-  const nodes = visible.filter((node) => timeline.focusLanes?.has(node) ?? true);
+  const { duplicateLanes } = timeline.explanation;
+  const nodes = visible.filter((node) => timeline.focusLanes?.has(node) ?? !duplicateLanes.includes(node));
   const levels = bracketLevels(timeline);
   const rowCount = (node: number): number => Math.max(1, firstRow[node + 1]! - firstRow[node]!);
   const belowPx = (node: number): number => Math.max(BELOW_PX, (levels.get(node) ?? 0) * BRACKET_PX + 2);
@@ -78,7 +79,7 @@ export function layOutLanes(
   });
   const byNode = new Map(boxes.map((box) => [box.node, box]));
   const { focusLanes } = timeline;
-  const laneCount = focusLanes === undefined ? firstRow.length - 1 : focusLanes.size;
+  const laneCount = focusLanes === undefined ? firstRow.length - 1 - duplicateLanes.length : focusLanes.size;
   return { boxes, heightPx: top, hidden: laneCount - nodes.length, boxOf: (node) => byNode.get(node) };
 }
 

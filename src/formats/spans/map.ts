@@ -11,6 +11,7 @@ import type { ListedTrace } from '../../span-analysis/trace-list';
 import type { LaneClock } from '../../spans/clocks';
 import { addEvents } from './events';
 import type { LaneLog, LanePause } from './collect-rows';
+import { laneLabel } from '../../spans/lanes';
 import type { Lanes } from '../../spans/lanes';
 import { START_PRECISION_NS, linkSpans } from '../../spans/link-spans';
 import type { LinkOptions } from '../../spans/link-spans';
@@ -66,7 +67,7 @@ export function* mapSpans(
   if (lanes.hasInstances) onInstances?.();
   const messages = yield* messagesOf(linked, oneClock);
   yield;
-  for (const { name, inferred } of lanes.lanes) builder.node(name, inferred ? 'inferred' : undefined);
+  for (const { name, inferred, label } of lanes.lanes) builder.node(name, inferred ? 'inferred' : undefined, label);
   const reportedClocks = shifted.filter(({ offset }) => asRecorded || Math.abs(offset) >= START_PRECISION_NS);
   if (reportedClocks.length > 0) onClocks?.();
   if (shifted.length > 0 && !asRecorded) builder.describe({ clocks: headerClocks(shifted, lanes) });
@@ -89,7 +90,7 @@ export function* mapSpans(
   for (const clock of reportedClocks) notes.push(clockNote(clock, lanes, asRecorded));
   if (inconsistent.length > 0)
     notes.push(
-      `The clock of ${inconsistent.map((lane) => lanes.lanes[lane]!.name).join(', ')} was changed during the recording, or drifts; it is drawn as recorded.`,
+      `The clock of ${inconsistent.map((lane) => laneLabel(lanes.lanes[lane]!)).join(', ')} was changed during the recording, or drifts; it is drawn as recorded.`,
     );
   if (delayed > 0 && !asRecorded)
     notes.push(`${countText(delayed, 'event')} with a time before that of the cause; drawn later.`);
@@ -168,5 +169,5 @@ function clockNote({ lane, offset, min, max }: LaneClock, { lanes }: Lanes, asRe
   const drawn = asRecorded
     ? 'times are drawn as recorded'
     : `its events are drawn that much ${offset < 0 ? 'later' : 'earlier'}`;
-  return `The clock of ${lanes[lane]!.name} is ${isBounded ? '' : 'at least '}${duration(offset)} ${offset < 0 ? 'behind' : 'ahead of'} that of ${lanes[0]!.name}${range}; ${drawn}.`;
+  return `The clock of ${laneLabel(lanes[lane]!)} is ${isBounded ? '' : 'at least '}${duration(offset)} ${offset < 0 ? 'behind' : 'ahead of'} that of ${laneLabel(lanes[0]!)}${range}; ${drawn}.`;
 }

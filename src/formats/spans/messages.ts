@@ -9,7 +9,7 @@ import type { LinkedSpans } from '../../spans/link-spans';
 import { requestType } from './message';
 import type { Message, MessageContext } from './message';
 import { addCallMessages, addParentMessages, addQueueMessage } from './paired-messages';
-import { createPeers } from './peers';
+import { createPeers } from '../../spans/peers';
 import { addUnpairedMessages, findWrapperCalls } from './unpaired-messages';
 
 const SLICE = 10_000;

@@ -3,7 +3,7 @@ import { OUTCOME } from '../../spans/call-outcomes';
 import { peerOf } from '../../spans/lanes';
 import { replyType, requestType } from './message';
 import type { MessageContext } from './message';
-import type { Peers } from './peers';
+import type { Peers } from '../../spans/peers';
 import { isEnqueue, isPoolWait } from '../../spans/queues';
 import { errorText } from '../../spans/span-error';
 

@@ -13,6 +13,7 @@ import type { Scene } from '../../diagram/scene/scene';
 import type { Trace } from '../../trace/trace';
 import { MAX_SVG_NODES } from './options';
 import type { SvgOptions } from './options';
+import { displayName } from '../../trace/names';
 
 export const PAGE_PX = 900;
 const RIGHTWARD_PAGE_PX = 640;
@@ -46,7 +47,7 @@ export function sizeLanes(lanes: Lanes, scene: Scene, axis: Axis, ruler: Ruler, 
   if (options.screen === undefined)
     return spread(Math.max(lanes.gutterPx, neededPx), nodes.length > MANY_LANES ? MANY_LANE_PX : 170);
   const hasTimes = isTimed(scene) && pagePx >= TIMED_SCREEN_PX && (pagePx - neededPx) / count >= TIMED_LANE_PX;
-  const names = Array.from({ length: count }, (_, index) => nodes[nodeAt(lanes, index)]!.id);
+  const names = Array.from({ length: count }, (_, index) => displayName(nodes[nodeAt(lanes, index)]));
   return spread(
     hasTimes ? neededPx : 0,
     options.minLanePx ?? minLanePxFor(names, (word) => ruler.widthPx(word) * BOLD_WIDTH_FACTOR + 2),

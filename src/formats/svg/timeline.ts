@@ -1,6 +1,6 @@
 /** Writes the timeline of a span trace as an SVG file, with the renderer of the view. */
 import { formatTime } from '../../base/wording/time';
-import { fitNames } from '../../diagram/content/heads/short-names';
+import { timelineNameLines } from '../../diagram/content/heads/lane-names';
 import { fitText, fitsIn, textWidthPx } from '../../diagram/layout/labels';
 import { lanesOfPart } from '../../diagram/structure/part';
 import { describeSpan } from '../../diagram/timeline/annotations';
@@ -24,11 +24,13 @@ import { createStringLayer } from './string-layer';
 import type { StringLayer } from './string-layer';
 import { SPAN_PAGE_PX, pageText, writeSpanPage } from './span-page';
 import { px, xmlText } from './xml';
+import { displayName } from '../../trace/names';
 
 type StringLayers = { readonly [L in (typeof TIMELINE_LAYERS)[number]]: StringLayer };
 
 /** Height that a lane gets if its rows need less. */
 const LANE_PX = 76;
+const NAME_LINE_PX = 14;
 const MAX_HEADS_PX = 200;
 const NAME_PX = 13 * 1.15;
 /** Text is measured as slightly larger than it is, because the viewer's font is unknown. */
@@ -39,7 +41,7 @@ export function* writeTimelineSvg(trace: Trace, timeline: Timeline, options: Svg
   const order = lanesOfPart(trace, options, nodes.length);
   const lanes = layOutLanes(timeline, order, Math.max(4, order?.count ?? nodes.length) * LANE_PX + 300, 1, LANE_PX / 3);
   const boxes = lanes.boxes.slice(0, MAX_SVG_NODES);
-  const namesPx = Math.max(0, ...boxes.map(({ node }) => textWidthPx(nodes[node]!.id, NAME_PX)));
+  const namesPx = Math.max(0, ...boxes.map(({ node }) => textWidthPx(displayName(nodes[node]), NAME_PX)));
   const headsPx = Math.round(Math.min(MAX_HEADS_PX, Math.max(60, namesPx) + LEFT_PX + 6));
   const width = options.pagePx ?? SPAN_PAGE_PX;
   const [widthPx, heightPx] = [width - headsPx - LEFT_PX, boxes.at(-1)?.bottom ?? 0];
@@ -55,8 +57,9 @@ export function* writeTimelineSvg(trace: Trace, timeline: Timeline, options: Svg
     (target) => describeTarget(trace, timeline, target),
   );
 
+  const laneCount = nodes.length - timeline.explanation.duplicateLanes.length;
   const facts = [
-    ...(boxes.length < nodes.length ? [`${boxes.length} of ${nodes.length} lanes`] : []),
+    ...(boxes.length < laneCount ? [`${boxes.length} of ${laneCount} lanes`] : []),
     ...(scale.zoom > 1 ? ['part of the trace'] : []),
   ];
   const omissions = [overlapText(timeline), crowded ? 'Dense spans are merged.' : '', omittedText(timeline)];
@@ -65,12 +68,12 @@ export function* writeTimelineSvg(trace: Trace, timeline: Timeline, options: Svg
   return yield* writeSpanPage({ explanation, width, heightPx, notes, facts, omission }, options, drawDiagram);
 
   function* drawDiagram(top: number): Generator<string> {
-    const names = fitNames(
-      boxes.map(({ node }) => nodes[node]!.id),
+    const names = timelineNameLines(
+      boxes.map(({ node }) => nodes[node]!),
       fitsIn(headsPx - LEFT_PX, NAME_PX),
     );
     for (const [k, { node, y }] of boxes.entries()) {
-      yield pageText('page-lane', names[k]!, LEFT_PX, top + y + 4.5);
+      yield* names[k]!.map((line, n) => pageText('page-lane', line, LEFT_PX, top + y + 4.5 + n * NAME_LINE_PX));
       const { role } = nodes[node]!;
       if (role !== undefined) yield pageText('page-facts', role, LEFT_PX, top + y + 18);
     }

@@ -1,6 +1,6 @@
 /** Builds the page of a span trace: its timeline or tree, then a step for each finding and each large row of the time table. */
 import { countText } from '../../base/wording/count';
-import { fitNames } from '../../diagram/content/heads/short-names';
+import { timelineNameLines } from '../../diagram/content/heads/lane-names';
 import { fitsIn, textWidthPx } from '../../diagram/layout/labels';
 import { lanesOfPart } from '../../diagram/structure/part';
 import { BOLD_WIDTH_FACTOR } from '../../diagram/frame/ruler';
@@ -27,10 +27,12 @@ import { paragraphHtml, reportHtml } from '../html/html';
 import { currentStepSvg } from './span-pictures';
 import type { SpanPictures, Topic } from './span-pictures';
 import { treePictures } from './tree-steps';
+import { displayName } from '../../trace/names';
 
 /** The width at which the labels have 16.5 px in a window of 1,280 px. */
 const PAGE_PX = 925;
 const LANE_PX = 48;
+const NAME_LINE_PX = 14;
 const MAX_HEADS_PX = 120;
 const PAD_PX = 8;
 const MAX_FINDING_STEPS = 20;
@@ -75,7 +77,10 @@ function* timelinePictures(
   const { explanation } = timeline;
   const lanes = layOutLanes(timeline, lanesOfPart(trace, {}, nodes.length), nodes.length * LANE_PX, 1, LANE_PX / 3);
   const boxes = lanes.boxes.slice(0, MAX_SVG_NODES);
-  const namesPx = Math.max(0, ...boxes.map(({ node }) => textWidthPx(nodes[node]!.id, FONT_PX) * BOLD_WIDTH_FACTOR));
+  const namesPx = Math.max(
+    0,
+    ...boxes.map(({ node }) => textWidthPx(displayName(nodes[node]), FONT_PX) * BOLD_WIDTH_FACTOR),
+  );
   const headsPx = Math.ceil(Math.min(MAX_HEADS_PX, namesPx + 2 * PAD_PX));
   const [widthPx, heightPx] = [PAGE_PX - headsPx, boxes.at(-1)?.bottom ?? 0];
   const scale = timeScaleOf(timeline, opensCompressed(timeline, widthPx), widthPx, 1);
@@ -105,12 +110,15 @@ function* timelinePictures(
     yield;
   }
 
-  const names = fitNames(
-    boxes.map(({ node }) => nodes[node]!.id),
+  const names = timelineNameLines(
+    boxes.map(({ node }) => nodes[node]!),
     fitsIn((headsPx - PAD_PX) / BOLD_WIDTH_FACTOR, FONT_PX),
   );
-  const heads = boxes.map(
-    ({ y }, k) => `<text class="head-name" x="${PAD_PX}" y="${px(y + 4.5)}">${xmlText(names[k]!)}</text>`,
+  const heads = boxes.flatMap(({ y }, k) =>
+    names[k]!.map(
+      (line, n) =>
+        `<text class="head-name" x="${PAD_PX}" y="${px(y + 4.5 + n * NAME_LINE_PX)}">${xmlText(line)}</text>`,
+    ),
   );
   return {
     omissions: [

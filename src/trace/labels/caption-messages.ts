@@ -161,5 +161,6 @@ export function peerOf(source: CaptionSource, event: number): string | undefined
   const { to, from } = (source.detail(event) ?? {}) as { readonly to?: string; readonly from?: string };
   const partner = source.columns.partner[event]!;
   const named = source.columns.kind[event] === KIND.send ? to : from;
-  return named || (partner >= 0 ? source.nodeName(partner) : undefined);
+  if (named) return source.labelOfNode?.(named) ?? named;
+  return partner >= 0 ? source.nodeName(partner) : undefined;
 }

@@ -7,6 +7,8 @@ export interface CaptionSource {
   readonly columns: Columns;
   readonly header: Pick<TraceHeader, 'model' | 'facts' | 'show' | 'timed' | 'source'>;
   nodeName(event: number): string;
+  /** The displayed name of a node, if it is not its id. */
+  labelOfNode?(id: string): string | undefined;
   detail(event: number): EventDetail | undefined;
   /** The event's words on the diagram, from `show.says`. */
   label(event: number): string | undefined;

@@ -20,6 +20,11 @@ export interface Explanation extends Timing {
   readonly spans: SpanTable;
   /** The span of each event, or -1. A message event belongs to the span on its lane, else to the other end's span. */
   readonly spanOfEvent: Int32Array;
+  /** The distinct errors of the failed spans, and each span's index in them, or -1. Both are empty without events. */
+  readonly errors: readonly SpanError[];
+  readonly errorOfSpan: Int32Array;
+  /** The inferred lanes that have only the messages of spans with the flag `duplicate`. */
+  readonly duplicateLanes: readonly number[];
   /** Most important first. */
   readonly findings: readonly Finding[];
   readonly comparison?: TimeComparison | undefined;
@@ -105,6 +110,8 @@ export interface SpanTable {
   readonly callee: Int32Array;
   /** The node of the trace that recorded the span. */
   readonly lane: Int32Array;
+  /** The displayed name of each lane, or '' if it has the spans of several services. */
+  readonly laneNames: readonly string[];
   /** The node that receives the span's request or queue message, or -1. It may be an inferred lane. */
   readonly peerLane: Int32Array;
   /** Start and end. A missing time is estimated; see the flags `noStart` and `noEnd`. */
@@ -160,11 +167,21 @@ export const SPAN_FLAG = {
   listener: 65_536,
   /** The span's failure, delay or repeat is neutral: it was cancelled, or a retry succeeded without a harmful repeat. */
   recovered: 131_072,
-  /** The span failed only because its caller had given up. */
+  /** The span failed only because its caller had given up, or no longer needed the response. */
   cancelled: 262_144,
   /** The span recorded status 404 as an error, which made nothing else fail. */
   notFound: 524_288,
+  /** A request to a generative model. */
+  model: 1_048_576,
+  /** The execution of an agent's tool, or either end of an MCP tool call. */
+  tool: 2_097_152,
+  /** Another span records the same tool call, so the story omits the messages of this one. */
+  duplicate: 4_194_304,
+  /** The span sends a message to a queue, so its peer lane may be that of a consumer. */
+  enqueue: 8_388_608,
 } as const;
+
+export const AGENT_STEP = SPAN_FLAG.model | SPAN_FLAG.tool;
 
 /** Returns whether a span failed and no retry recovered from it. Only such a failure is red. */
 export function isUnrecovered({ flags }: SpanTable, span: number): boolean {
@@ -202,6 +219,8 @@ export interface TimeRow extends RowKind, Named {
 
 interface FindingBase extends Named {
   readonly service: string;
+  /** The name of the lane that has all the spans, or else the service. `caller` and `callee` are such names too. */
+  readonly lane?: string | undefined;
   /** The spans in order of their start: for `late` and `duplicate` the server or consumer spans. */
   readonly spans: readonly number[];
   readonly us: number;
@@ -242,6 +261,16 @@ export interface FailureFinding extends FindingBase, SpanError {
   readonly spanErrors: readonly SpanError[] | undefined;
   /** True if the spans are calls that got no response before their time limit. */
   readonly timedOut: boolean;
+  /** Set if the spans are calls that were cancelled after equal, concurrent calls had responded. */
+  readonly cancellation?: Cancellation | undefined;
+}
+
+export interface Cancellation {
+  /** The size of the fan-out, and the number of its successful responses before the cancellation. */
+  readonly calls: number;
+  readonly responses: number;
+  /** The server spans that still finished. See `LateFinding.ends`. */
+  readonly finished: readonly { readonly server: number; readonly lastSpan: number; readonly us: number }[];
 }
 
 /** Why the outcome of a write is unknown. */
@@ -314,6 +343,8 @@ export interface RetryFinding extends FindingBase {
   readonly error: SpanError;
   /** Set if the attempts are the deliveries of a message. */
   readonly delivery?: { readonly messageId: string | undefined; readonly successes: number } | undefined;
+  /** True if the attempts are the runs of a handler, and not the calls to it. */
+  readonly isRerun?: boolean;
   readonly single?: SingleWrite | undefined;
   /** False if the calls may be different requests to one URL. */
   readonly isProven: boolean;

@@ -1,5 +1,5 @@
 /** The table of the kinds of finding. The compiler requires an entry for each member of `Finding`. */
-import type { Finding, RepeatedOperation, TraceStatus, Verdict } from './explanation';
+import type { Cancellation, Finding, RepeatedOperation, TraceStatus, Verdict } from './explanation';
 
 /** The chapter note and the bundled scenario that explain a kind of finding. */
 interface Lesson {
@@ -15,8 +15,8 @@ interface Lesson {
 interface FindingKind {
   /** The position in a list of findings, lowest first. `rankOf` has the exceptions. */
   readonly rank: number;
-  /** The status that the finding gives its trace in a list. */
-  readonly status: TraceStatus;
+  /** The status that the finding gives its trace in a list, if any. */
+  readonly status: TraceStatus | undefined;
   /** A codicon. */
   readonly icon: string;
   readonly lesson: Lesson;
@@ -131,10 +131,23 @@ export function rankOf(finding: Finding): number {
 
 /** Returns the status, the icon and the lesson of a finding. Its writes take precedence over its kind. */
 export function presentationOf(finding: Finding): Pick<FindingKind, 'status' | 'icon' | 'lesson'> {
+  if (finding.kind === 'failure' && finding.cancellation !== undefined)
+    return { status: undefined, icon: 'info', lesson: cancellationLesson(finding.cancellation) };
   const verdict = verdictOf(finding);
   if (verdict !== undefined && verdict !== 'ran-twice') return { ...FINDING_KINDS.duplicate, status: verdict };
   const kind = FINDING_KINDS[finding.kind];
   return finding.isRecovered === true ? { ...kind, status: verdict ?? 'one-write', icon: 'info' } : kind;
+}
+
+function cancellationLesson({ responses }: Cancellation): Lesson {
+  return responses === 1
+    ? lesson('Hedged requests', 'ch1-4/response-time', 'hedged-requests', 'ch1-4/fan-out-hedged')
+    : lesson(
+        'Quorums and slow replicas',
+        'ch5/quorums',
+        'slow-replicas-and-tail-latency',
+        'ch5/jitter-wait-for-quorum',
+      );
 }
 
 function lesson(title: string, page: string, anchor: string, scenario: string): Lesson {

@@ -10,6 +10,16 @@ const DOMINANT_SHARE = 0.5;
 export interface SpanStep {
   readonly row: number;
   readonly phase: 'whole' | 'start' | 'end' | 'late';
+  /** Set if the step folds other rows than the members of one group. `row` is then the first of them. */
+  readonly repetition?: Repetition;
+}
+
+/** Sibling rows that are one step: equal operations, or the rounds of a sequence of operations. */
+export interface Repetition {
+  /** In order of their start. */
+  readonly members: readonly number[];
+  /** For a sequence: the members at each of its positions, and how often it repeats. */
+  readonly sequence?: { readonly positions: readonly (readonly number[])[]; readonly rounds: number };
 }
 
 export interface SpanSelection {

@@ -3,6 +3,7 @@ import { countText, grouped, groupedCountText } from '../../base/wording/count';
 import { oneLine, truncateText, truncatedLine } from '../../base/wording/text';
 import { formatDuration } from '../../base/wording/duration';
 import type {
+  Cancellation,
   ComparedTimeRow,
   Doubt,
   DuplicateFinding,
@@ -26,6 +27,7 @@ import type {
 import { SPAN_FLAG, SPAN_ROLE } from './explanation';
 import { MIN_SHARE } from './time-table';
 import { TRACE_STATUSES, VERDICTS, isNeutral } from './finding-kinds';
+import { shortReason } from './short-reason';
 
 /** A finding as a sentence around the name of its spans. */
 export interface FindingPhrase {
@@ -57,6 +59,8 @@ const MAX_OPERATIONS = 12;
 const QUALIFIED_METHOD = /^\/?(?:\w+(?:\.|::|\\)){2,}([A-Z][\w$]*(?:[./#]|::)[\w$<>]+(?:\(.*\))?)$/;
 /** The package before the class of an exception, as in `java.net.` or `requests.exceptions.`. */
 const EXCEPTION_PACKAGE = /^(?:\w+[.\\])+(?=[A-Z][\w$]*(?:Exception|Error|Timeout|Violation)(?:\$\w+)?(?::|$))/;
+const CALL_WORDS = { verb: 'called', noun: 'call', success: 'got a successful response' };
+const RERUN_WORDS = { verb: 'ran', noun: 'run', success: 'recorded a success' };
 const TWICE = { text: 'The work may have been done twice.', isWarning: true };
 /** The sentence of each verdict after the name of its operation. */
 const VERDICT_TEXT: { readonly [V in Verdict]: (words: string, times: string) => string } = {
@@ -84,8 +88,8 @@ export function traceLabel(summary: TraceSummary): string {
   ].join(' · ');
 }
 
-export function qualifiedName(operation: Named & { readonly service: string }): string {
-  return `${oneLine(operation.service)} ${shownName(operation)}`.trim();
+export function qualifiedName(operation: Named & Pick<Finding, 'service' | 'lane'>): string {
+  return `${oneLine(operation.lane ?? operation.service)} ${shownName(operation)}`.trim();
 }
 
 function shownName({ name, label = name }: Named): string {
@@ -157,23 +161,27 @@ export function errorLine(error: SpanError): string | undefined {
   return detail === undefined ? line : `${line} · ${detail}`;
 }
 
-/** Like `errorLine`, without the package of the exception. */
+/** Like `errorLine`, without the package of the exception, or a second message that repeats its type. */
 export function shortErrorLine(error: SpanError): string | undefined {
-  return errorLine(error)?.replace(EXCEPTION_PACKAGE, '');
+  const repeatsType = error.detail !== undefined && error.type?.endsWith(error.detail) === true;
+  return errorLine(repeatsType ? { ...error, detail: undefined } : error)?.replace(EXCEPTION_PACKAGE, '');
 }
 
 export function hasOnlyStatus({ type, message, status }: SpanError): boolean {
   return status !== undefined && (message ?? status) === status && (type ?? status) === status;
 }
 
-export function findingPhrase(finding: Finding): FindingPhrase {
+export function findingPhrase(recorded: Finding): FindingPhrase {
+  const finding = { ...recorded, service: recorded.lane ?? recorded.service };
   const { service, name, caller = service, spans } = finding;
   const duration = formatDuration(finding.us);
   const times = `${grouped(spans.length)} times`;
   const target = targetName(finding);
   switch (finding.kind) {
     case 'failure':
-      return failurePhrase(finding, target);
+      return finding.cancellation === undefined
+        ? failurePhrase(finding, target)
+        : cancellationPhrase(finding, finding.cancellation, target);
     case 'late':
       return latePhrase(finding);
     case 'duplicate':
@@ -203,8 +211,8 @@ function targetName(finding: Finding): string {
 
 /** Names the operation in which a failure began. A call has the name of the callee's operation. */
 export function failureOriginText(finding: FailureFinding): string {
-  const { service, caller } = finding;
-  return caller === service ? `the call from ${service} to ${targetName(finding)}` : qualifiedName(finding);
+  const { service, lane = service, caller } = finding;
+  return caller === lane ? `the call from ${lane} to ${targetName(finding)}` : qualifiedName(finding);
 }
 
 function failurePhrase(finding: FailureFinding, target: string): FindingPhrase {
@@ -215,7 +223,7 @@ function failurePhrase(finding: FailureFinding, target: string): FindingPhrase {
   const withStatus = status !== undefined && (timedOut || error === undefined) ? ` with status ${status}` : '';
   const others = otherNames === 0 ? '' : ` and ${countText(otherNames, 'other operation')}`;
   const example = finding.spanErrors === undefined ? '' : ', for example';
-  const after = `${others} ${verb}${withStatus}${error === undefined ? '' : `${example}: ${quote(error)}`}.${outerErrorText(finding)}`;
+  const after = `${others} ${verb}${withStatus}${error === undefined ? '' : `${example}: ${quoteError(error)}`}.${outerErrorText(finding)}`;
   const phrase =
     caller === service
       ? { before: `The call from ${service} to `, subject: target }
@@ -226,9 +234,30 @@ function failurePhrase(finding: FailureFinding, target: string): FindingPhrase {
   return { ...phrase, after: `${after} The root request, ${succeededRequest}, succeeded.` };
 }
 
+function cancellationPhrase(finding: FailureFinding, cancellation: Cancellation, target: string): FindingPhrase {
+  const { service, caller = service, spans } = finding;
+  const error = hasOnlyStatus(finding) ? undefined : shortErrorLine(finding);
+  const reason = error === undefined ? '' : `: ${quoteError(error)}`;
+  return {
+    before: `${caller} cancelled ${spans.length === 1 ? 'its call' : `${grouped(spans.length)} calls`} to `,
+    subject: target,
+    after: ` after ${responsesText(cancellation)}${reason}.${finishedText(cancellation, spans.length)}`,
+  };
+}
+
+export function responsesText({ responses, calls }: Cancellation): string {
+  return `${grouped(responses)} of ${grouped(calls)} responses`;
+}
+
+function finishedText({ finished }: Cancellation, cancelledCount: number): string {
+  if (finished.length === 0) return '';
+  if (cancelledCount === 1) return ` The server still finished it ${formatDuration(finished[0]!.us)} later.`;
+  return ` The servers still finished ${grouped(finished.length)} of them.`;
+}
+
 function outerErrorText({ outerError }: FailureFinding): string {
   if (outerError === undefined) return '';
-  return ` ${outerError.reporter} reported: ${quote(shortErrorLine(outerError.error)!)}.`;
+  return ` ${outerError.reporter} reported: ${quoteError(shortErrorLine(outerError.error)!)}.`;
 }
 
 function latePhrase(finding: LateFinding): FindingPhrase {
@@ -335,10 +364,12 @@ function retryPhrase(finding: RetryFinding, target: string): FindingPhrase {
     : spans.length === 2
       ? 'again after a failure'
       : `${grouped(spans.length - 1)} more times, each time after a failure`;
-  const noun = isProven ? 'attempt' : 'call';
-  const outcome = ok ? `The last ${noun} succeeded.` : `No ${noun} got a successful response.`;
+  const words = finding.isRerun === true ? RERUN_WORDS : CALL_WORDS;
+  const { verb, noun } = isProven ? { verb: 'tried', noun: 'attempt' } : words;
+  const outcome = ok ? `The last ${noun} succeeded.` : `No ${noun} ${words.success}.`;
   const error = shortErrorLine(finding.error);
-  const first = error === undefined ? [] : [`First error: ${hasOnlyStatus(finding.error) ? error : quote(error)}.`];
+  const first =
+    error === undefined ? [] : [`First error: ${hasOnlyStatus(finding.error) ? error : quoteError(error)}.`];
   const { single } = finding;
   const lead = single?.isComplete === true ? { verdict: { text: singleWriteText(single), isWarning: false } } : {};
   const written = single?.isComplete === false ? [singleWriteText(single)] : [];
@@ -347,7 +378,7 @@ function retryPhrase(finding: RetryFinding, target: string): FindingPhrase {
     const isProduct = inner.chains.every((chain) => chain.length === length);
     const product = isProduct ? `: ${grouped(inner.chains.length)} × ${grouped(length)}` : '';
     const name = qualifiedName({ service: inner.callee ?? '', name: shownName(inner) });
-    return `${inner.caller ?? inner.service} also retried ${name}, which makes ${grouped(inner.spans.length)} attempts${product}.`;
+    return `${inner.caller ?? inner.lane ?? inner.service} also retried ${name}, which makes ${grouped(inner.spans.length)} attempts${product}.`;
   });
   if (delivery !== undefined) {
     const message = delivery.messageId === undefined ? 'A message' : `The message ${quote(delivery.messageId)}`;
@@ -362,7 +393,7 @@ function retryPhrase(finding: RetryFinding, target: string): FindingPhrase {
   }
   return {
     ...lead,
-    before: `${caller} ${isProven ? 'tried' : 'called'} `,
+    before: `${caller} ${verb} `,
     subject: target,
     after: [` ${repeats}, which added ${formatDuration(us)}.`, ...nested, outcome, ...written, ...first].join(' '),
   };
@@ -416,6 +447,10 @@ export function comparedText(us: number, otherUs: number, { medianOf }: TimeComp
 
 function spanCount(count: number): string {
   return groupedCountText(count, 'span');
+}
+
+function quoteError(text: string): string {
+  return quote(text.length <= MAX_MESSAGE_CHARS ? text : shortReason(text, MAX_MESSAGE_CHARS));
 }
 
 function quote(text: string): string {

@@ -147,7 +147,7 @@ export function timedSpan(spans: SpanTable, client: number, span: number): numbe
   return client >= 0 && hasTimes(spans, client) ? client : span;
 }
 
-export function hasTimes({ flags }: SpanTable, span: number): boolean {
+export function hasTimes({ flags }: Pick<SpanTable, 'flags'>, span: number): boolean {
   return (flags[span]! & (SPAN_FLAG.noStart | SPAN_FLAG.noEnd)) === 0;
 }
 
@@ -238,8 +238,8 @@ function sortByStart(start: Float64Array, spans: number[]): void {
   if (sorted < spans.length) spans.sort((a, b) => start[a]! - start[b]!);
 }
 
-/** Returns the length of the union of the spans. It sorts them in place. */
-function coveredUs({ start, end }: SpanTable, spans: number[]): number {
+/** Returns the length of the union of spans or of rows. It sorts them in place. */
+export function coveredUs({ start, end }: Pick<SpanTable, 'start' | 'end'>, spans: number[]): number {
   let [us, until] = [0, -Infinity];
   sortByStart(start, spans);
   for (const span of spans) {

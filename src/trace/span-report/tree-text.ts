@@ -5,10 +5,11 @@ import { memoize } from '../../base/structures/memoize';
 import { SPAN_FLAG } from './explanation';
 import type { Explanation } from './explanation';
 import { spanLabel, targetOf } from './operation';
+import { ownName, peerName } from './party-names';
 import { durationText, shortName, withoutPackage } from './text';
 import { FOLD, outlineOf, visibleRows } from './tree-folds';
 import type { Unfolded } from './tree-folds';
-import { hasFailed, hasTimes, hasUnrecoveredFailure, timedSpan } from './tree-rows';
+import { childRows, hasFailed, hasTimes, hasUnrecoveredFailure, timedSpan } from './tree-rows';
 import type { TreeRows } from './tree-rows';
 import { featuredRows } from './tree-targets';
 
@@ -112,20 +113,39 @@ function hiddenText(rows: TreeRows, row: number, fold: number): string {
   return spansBelow[row]! > (isGroup ? childCount[row]! : 0) ? `+${grouped(spansBelow[row]!)}` : '';
 }
 
-function serviceText(
-  { explanation: { spans }, parent, span, client, isGroup }: TreeRows,
-  row: number,
-  always: boolean,
-): string {
-  const { texts, service } = spans;
-  const textOf = (id: number): string => shortName(texts[id]!) || 'unnamed';
+function serviceText(rows: TreeRows, row: number, always: boolean): string {
+  const { parent, isGroup } = rows;
   const up = parent[row]!;
-  const target = targetOf(spans, span[row]!);
-  const caller = service[client[row]! < 0 ? span[row]! : client[row]!]!;
+  const { caller, target } = rowParties(rows, row);
   const enclosing = isGroup[up] === 1 ? parent[up]! : up;
-  const isCallerShown = enclosing >= 0 && service[span[enclosing]!] === caller;
-  if (caller !== target && !isCallerShown) return `${textOf(caller)} → ${textOf(target)}`;
-  return always || up < 0 || target !== targetOf(spans, span[up]!) ? textOf(target) : '';
+  const isCallerShown = enclosing >= 0 && rowParties(rows, enclosing).own === caller;
+  if (caller !== target && !isCallerShown) return `${shortName(caller)} → ${shortName(target)}`;
+  return always || up < 0 || target !== rowParties(rows, up).target ? shortName(target) : '';
+}
+
+/** `own` has recorded the row's span, and `target` does the work. */
+type RowParties = Readonly<Record<'caller' | 'own' | 'target', string>>;
+
+/** The parties of a group depend on all its members, so they are cached. */
+const groupParties = memoize((_: TreeRows) => new Map<number, RowParties>(), 1);
+
+function rowParties(rows: TreeRows, row: number): RowParties {
+  if (rows.isGroup[row] === 0) return partiesOf(rows, [row]);
+  const known = groupParties(rows);
+  if (!known.has(row)) known.set(row, partiesOf(rows, childRows(rows, row)));
+  return known.get(row)!;
+}
+
+function partiesOf({ explanation: { spans }, span, client }: TreeRows, members: readonly number[]): RowParties {
+  const shown = members.map((row) => span[row]!);
+  const outer = members.map((row) => (client[row]! < 0 ? span[row]! : client[row]!));
+  const own = ownName(spans, shown) || 'unnamed';
+  const isCall = targetOf(spans, shown[0]!) !== spans.service[shown[0]!];
+  return {
+    caller: ownName(spans, outer) || 'unnamed',
+    own,
+    target: isCall ? peerName(spans, shown) || 'unnamed' : own,
+  };
 }
 
 function ownFailure(rows: TreeRows, row: number): string {

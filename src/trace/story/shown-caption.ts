@@ -6,6 +6,7 @@ import { KIND } from '../trace';
 import type { Trace } from '../trace';
 import { authoredCaption } from '../labels/authored-caption';
 import { captionSourceOf, mainClause } from '../labels/caption';
+import { displayName } from '../names';
 
 /** Like `eventCaption`, but a recorded query has its short label, and a note of a diagram is no log line. */
 export function shownEventCaption(trace: Trace, event: number): string {
@@ -14,5 +15,8 @@ export function shownEventCaption(trace: Trace, event: number): string {
   if (note !== undefined) return authoredCaption(trace, trace.header.nodes, note);
   const explanation = explainedOf(trace)?.explanation;
   const shortLabel = (each: number): string | undefined => operationLabelAt(trace, explanation, each);
-  return mainClause({ ...captionSourceOf(trace), shortLabel, quotesLabels: true }, [event]);
+  const { nodes } = trace.header;
+  const nodeName = (each: number): string => displayName(nodes[trace.node[each]!]);
+  const labelOfNode = (id: string): string | undefined => explanation && nodes.find((node) => node.id === id)?.label;
+  return mainClause({ ...captionSourceOf(trace), nodeName, labelOfNode, shortLabel, quotesLabels: true }, [event]);
 }

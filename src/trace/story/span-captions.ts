@@ -2,102 +2,48 @@
 import { isolateRtl } from '../../base/wording/bidi';
 import { grouped, groupedCountText } from '../../base/wording/count';
 import { formatDuration } from '../../base/wording/duration';
-import { truncatedLine } from '../../base/wording/text';
 import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
 import type { SpanError, SpanTable } from '../span-report/explanation';
-import { spanLabel, targetOf } from '../span-report/operation';
-import type { SpanStep } from '../span-report/selection';
+import type { Repetition, SpanStep } from '../span-report/selection';
+import { shortReason } from '../span-report/short-reason';
 import {
   durationText,
   failureOriginText,
   hasOnlyStatus,
+  responsesText,
   shortErrorLine,
   verdictWords,
-  withoutPackage,
 } from '../span-report/text';
-import { childRows, hasFailed, hasTimes } from '../span-report/tree-rows';
+import { coveredUs, hasFailed, hasTimes } from '../span-report/tree-rows';
 import type { TreeRows } from '../span-report/tree-rows';
 import { KIND, labelOf } from '../trace';
 import type { Columns } from '../trace';
-import { spanFactsOf } from './span-facts';
 import type { SpanFacts } from './span-facts';
 import { spanMessagesOf } from './span-messages';
-import { operationAt } from './span-operation';
-import type { Operation } from './span-operation';
+import { membersOf } from './span-operation';
 import type { SpanSteps } from './span-steps';
+import { subjectOf } from './span-subject';
+import type { Subject } from './span-subject';
 
-/** An operation in words. */
-interface Subject extends Operation {
-  readonly kind: 'call' | 'request' | 'publish' | 'consume' | 'work';
-  readonly service: string;
-  /** The callee or the queue, or '' if it is unknown. */
-  readonly peer: string;
-  /** In quotation marks. */
-  readonly name: string;
-  /** The facts of all its spans. Those of an outer span have priority, because they are what the caller saw. */
-  readonly facts: Readonly<SpanFacts>;
-}
-
-/** The services are indices in `SpanTable.texts`. */
-interface Parties extends Pick<Subject, 'kind'> {
-  readonly service: number;
-  readonly peer?: number;
-}
-
-const MAX_NAME_CHARS = 60;
 const MAX_ERROR_CHARS = 110;
 /** The caption of a larger fold only counts its spans. */
 const MAX_SUMMARIZED_ROWS = 2_000;
 const MAX_LISTED_CALLS = 2;
+const MAX_LISTED_POSITIONS = 4;
+/** A gRPC or MCP call reports its failure inside a successful HTTP response. */
+const SUCCESS_STATUS = /^(?:2\d\d|OK)$/;
 /** A shorter wait may be the clock skew of two machines. */
 const MIN_QUEUE_WAIT_US = 10_000;
 
 export function spanCaption(columns: Columns, { rows, isFolded }: SpanSteps, step: SpanStep): string {
-  const { row } = step;
-  const subject = subjectAt(rows, row);
+  const { row, repetition } = step;
+  const members = membersOf(rows, step);
   const own =
-    rows.isGroup[row] === 1 ? groupSentences(rows, row, subject) : operationSentences(columns, rows, step, subject);
-  const sentences = isFolded(row) ? [...own, ...foldSentences(rows, row)] : own;
-  return isolateRtl(sentences.filter((sentence) => sentence !== '').join(' '));
-}
-
-function subjectAt(rows: TreeRows, row: number): Subject {
-  const { spans } = rows.explanation;
-  const operation = operationAt(rows, row);
-  const { span } = operation;
-  const { kind, service, peer } = partiesOf(spans, operation);
-  const textOf = (id: number): string => truncatedLine(spans.texts[id]!, MAX_NAME_CHARS) || 'unnamed';
-  const facts = operation.spans.map((each) => spanFactsOf(rows.explanation).get(each));
-  return {
-    ...operation,
-    kind,
-    service: textOf(service),
-    peer: peer === undefined ? '' : textOf(peer),
-    name: `“${truncatedLine(withoutPackage(spanLabel(spans, span)), MAX_NAME_CHARS) || 'unnamed'}”`,
-    facts: Object.assign({}, ...facts.reverse()) as SpanFacts,
-  };
-}
-
-function partiesOf(spans: SpanTable, { spans: [outer = -1], span }: Operation): Parties {
-  const [service, target] = [spans.service[outer]!, targetOf(spans, span)];
-  const kind = kindOf(spans.role[span]!, spans.callee[span]! >= 0);
-  if (kind === 'request' && outer !== span) return { kind: 'call', service, peer: spans.service[span]! };
-  if (kind !== 'request' && target !== service) return { kind, service, peer: target };
-  // Some tracers record no client span, and others record a database call as a service of its own.
-  const parent = spans.parent[outer]!;
-  const caller = spans.service[parent] ?? service;
-  // The step of a client or a producer span already describes the message that starts this work.
-  const hasSender = spans.role[parent] === SPAN_ROLE.client || spans.role[parent] === SPAN_ROLE.producer;
-  const isCallee = kind === 'work' ? !hasSender : kind === 'request' || kind === 'call';
-  const isCalled = caller !== service && isCallee;
-  return isCalled ? { kind: 'call', service: caller, peer: service } : { kind, service };
-}
-
-function kindOf(role: number, hasCallee: boolean): Subject['kind'] {
-  if (role === SPAN_ROLE.server) return 'request';
-  if (role === SPAN_ROLE.producer) return 'publish';
-  if (role === SPAN_ROLE.consumer) return 'consume';
-  return role === SPAN_ROLE.client || hasCallee ? 'call' : 'work';
+    members === undefined
+      ? operationSentences(columns, rows, step, subjectOf(rows, [row]))
+      : repetitionSentences(rows, repetition ?? { members });
+  const hidden = repetition !== undefined || isFolded(row) ? foldSentences(rows, members ?? [row]) : [];
+  return isolateRtl([...own, ...hidden].filter((sentence) => sentence !== '').join(' '));
 }
 
 function actionText({ kind, service, peer, name }: Subject, count = 1): string {
@@ -125,10 +71,10 @@ function operationSentences(columns: Columns, rows: TreeRows, { row, phase }: Sp
   const late = lateText(subject);
   if (phase === 'late') return [late];
   const outcome = outcomeText(columns, rows, subject);
-  const remarks = [reportText(facts), runText(facts)];
+  const remarks = [reportText(subject), runText(facts)];
   if (phase === 'whole') return [action, `${kind === 'call' ? 'The call' : 'It'} ${outcome}.`, ...remarks, late];
   const ended = kind === 'call' ? `The call ${name} from ${service}${peer && ` to ${peer}`}` : `In ${service}, ${name}`;
-  return [`${ended} ${outcome}.`, ...remarks];
+  return [`${ended}${facts.attempt?.isProven === true ? ordinal : ''} ${outcome}.`, ...remarks];
 }
 
 /** The time since the end of the sender's span. For a redelivery, it includes the earlier deliveries. */
@@ -142,8 +88,10 @@ function queueWaitText(spans: SpanTable, { kind, spans: [consumer = -1] }: Subje
   return waitUs < MIN_QUEUE_WAIT_US ? '' : `, ${formatDuration(waitUs)} after it was published`;
 }
 
-function lateText({ service, peer, name, facts: { late } }: Subject): string {
+function lateText({ service, peer, name, facts: { late, cancellation } }: Subject): string {
   if (late === undefined) return '';
+  if (cancellation !== undefined)
+    return `${peer || service} still finishes ${name}, ${formatDuration(late.us)} after the cancellation.`;
   const twice = late.hasOtherSuccess ? ' Another attempt also succeeds.' : '';
   return `${peer || service} finishes ${name} too late: its caller stopped waiting ${formatDuration(late.us)} earlier.${twice}`;
 }
@@ -164,13 +112,24 @@ function outcomeText(columns: Columns, rows: TreeRows, subject: Subject): string
   const { timed, facts } = subject;
   const has = (flag: number): boolean => subject.spans.some((span) => (spans.flags[span]! & flag) !== 0);
   const after = hasTimes(spans, timed) ? ` after ${formatDuration(spans.end[timed]! - spans.start[timed]!)}` : '';
-  const status = statusOf(columns, rows, subject);
+  if (facts.cancellation !== undefined)
+    return `is cancelled${after}, when its caller has ${responsesText(facts.cancellation)}${reasonText(subject.error)}`;
+  const isFailure = subject.rows.some((row) => hasFailed(rows, row));
+  const received = statusOf(columns, rows, subject);
+  const needsErrorStatus = isFailure && (received === undefined || SUCCESS_STATUS.test(received));
+  const status = needsErrorStatus ? subject.errorStatus : received;
   const details = `${after}${calleeTimeText(spans, subject)}${status === undefined ? '' : ` with status ${status}`}`;
-  if (subject.rows.some((row) => hasFailed(rows, row)))
-    return `${facts.timedOut === true ? 'times out' : 'fails'}${details}${reasonText(facts.error)}`;
+  if (isFailure) return `${facts.timedOut === true ? 'times out' : 'fails'}${details}${reasonText(subject.error)}`;
   if (has(SPAN_FLAG.abandoned)) return `ends${after} without a response`;
   if (has(SPAN_FLAG.cancelled)) return `is cancelled${after}`;
+  if (isSuccessfulRetry(spans, subject)) return `succeeds${details}`;
   return after === '' ? 'has no recorded duration' : `ends${details}`;
+}
+
+function isSuccessfulRetry({ flags }: SpanTable, { facts: { attempt }, spans }: Subject): boolean {
+  return (
+    attempt !== undefined && attempt.number > 1 && spans.every((span) => (flags[span]! & SPAN_FLAG.succeeded) !== 0)
+  );
 }
 
 /** The timeline labels the bar of the server span, which is shorter than the call. */
@@ -181,7 +140,7 @@ function calleeTimeText(spans: SpanTable, { span, timed, peer }: Subject): strin
   return isInside && duration !== durationText(spans, timed) ? ` (${duration} in ${peer})` : '';
 }
 
-function statusOf(columns: Columns, { explanation }: TreeRows, { spans, facts }: Subject): string | undefined {
+function statusOf(columns: Columns, { explanation }: TreeRows, { spans }: Subject): string | undefined {
   const { flags } = explanation.spans;
   // The caller has not seen the status of a late response.
   const isAbandoned = spans.some((span) => (flags[span]! & (SPAN_FLAG.abandoned | SPAN_FLAG.late)) !== 0);
@@ -189,18 +148,19 @@ function statusOf(columns: Columns, { explanation }: TreeRows, { spans, facts }:
   const response = responses.find((event) => columns.kind[event] === KIND.deliver);
   const label = response === undefined ? '' : labelOf(columns, response);
   if (/^\d{3}$/.test(label)) return label;
-  if (facts.error !== undefined && hasOnlyStatus(facts.error)) return facts.error.status;
   return spans[0] === explanation.root ? explanation.status : undefined;
 }
 
 function reasonText(error: SpanError | undefined): string {
   const line = error === undefined || hasOnlyStatus(error) ? undefined : shortErrorLine(error);
-  return line === undefined ? '' : `: “${truncatedLine(line, MAX_ERROR_CHARS)}”`;
+  return line === undefined ? '' : `: “${shortReason(line, MAX_ERROR_CHARS)}”`;
 }
 
-function reportText({ outerError, origin }: SpanFacts): string {
+function reportText({ error, facts: { outerError, origin } }: Subject): string {
   if (origin !== undefined) return `The failure began in ${failureOriginText(origin)}.`;
-  return outerError === undefined ? '' : `${outerError.reporter} reports${reasonText(outerError.error)}.`;
+  return outerError === undefined || reasonText(outerError.error) === reasonText(error)
+    ? ''
+    : `${outerError.reporter} reports${reasonText(outerError.error)}.`;
 }
 
 function runText({ run }: SpanFacts): string {
@@ -208,41 +168,97 @@ function runText({ run }: SpanFacts): string {
   return `Run ${run.number} of ${run.count}${run.number === run.count ? `: ${verdictWords(run.operation)}` : ''}.`;
 }
 
-function groupSentences(rows: TreeRows, group: number, subject: Subject): string[] {
-  const us = rows.us[group]!;
-  return [`${actionText(subject, rows.childCount[group])}.`, us > 0 ? `Together they take ${formatDuration(us)}.` : ''];
+function repetitionSentences(rows: TreeRows, { members, sequence }: Repetition): string[] {
+  const us = coveredUs(rows, [...members]);
+  const action =
+    sequence === undefined ? actionText(subjectOf(rows, members), members.length) : sequenceText(rows, sequence);
+  return [`${action}.`, us > 0 ? `Together they take ${formatDuration(us)}.` : ''];
 }
 
-/** Summarizes the calls and the failures that a folded row hides. */
-function foldSentences(rows: TreeRows, fold: number): string[] {
-  const failedMembers = rows.isGroup[fold] === 1 ? rows.failedChildren[fold]! : 0;
-  const failures =
-    failedMembers === 0 ? '' : `${grouped(failedMembers)} of them ${failedMembers === 1 ? 'fails' : 'fail'}`;
-  const later = laterRows(rows, fold);
+/** Example: `shop repeats a sequence 40 times: “GET” to redis, then “SELECT item” to mysql` */
+function sequenceText(rows: TreeRows, { positions, rounds }: NonNullable<Repetition['sequence']>): string {
+  const subjects = positions.map((members) => subjectOf(rows, members));
+  const { service } = subjects[0]!;
+  const hasOneService = subjects.every((subject) => subject.service === service);
+  const parts = subjects.slice(0, MAX_LISTED_POSITIONS).map((subject, n) => {
+    const { length } = positions[n]!;
+    const total = length === rounds ? '' : ` (${grouped(length)} in total)`;
+    return `${hasOneService ? targetText(subject) : actionText(subject)}${total}`;
+  });
+  if (parts.length < subjects.length) parts.push(groupedCountText(subjects.length - parts.length, 'more operation'));
+  const lead = hasOneService ? `${service} repeats a sequence` : 'A sequence repeats';
+  return `${lead} ${grouped(rounds)} times: ${parts.join(', then ')}`;
+}
+
+function targetText({ name, peer }: Subject): string {
+  return `${name}${peer && ` to ${peer}`}`;
+}
+
+/** Summarizes the calls and the failures that one folded row hides, or the members of a repetition. */
+function foldSentences(rows: TreeRows, folded: readonly number[]): string[] {
+  const members = folded.length > 1 ? folded : [];
+  const sumOf = (counts: Int32Array): number => folded.reduce((sum, row) => sum + counts[row]!, 0);
+  const later = laterRows(rows, folded);
   const laterFailures = [...later].filter((row) => hasFailed(rows, row)).length;
   const afterwards = spansSentence('The work that starts afterwards has', later.size, laterFailures);
-  if (rows.after[fold]! - fold > MAX_SUMMARIZED_ROWS) {
-    const [count, failed] = [rows.spansBelow[fold]! - later.size, rows.failedBelow[fold]! - laterFailures];
-    return [spansSentence('This includes', count, failed), afterwards];
+  const spanCount = members.length + sumOf(rows.spansBelow);
+  if (spanCount >= MAX_SUMMARIZED_ROWS) {
+    const failed = members.filter((row) => hasFailed(rows, row)).length + sumOf(rows.failedBelow);
+    return [spansSentence('This includes', spanCount - later.size, failed - laterFailures), afterwards];
   }
-  const { own, inner } = operationsIn(rows, fold, later);
-  const hasReason = ({ facts }: Subject): boolean => reasonText(facts.error) !== '';
-  const example = reasonText(own.find(hasReason)?.facts.error);
-  const failedInside = inner.find(hasReason) ?? inner.findLast((each) => hasFailed(rows, each.rows[0]!));
+  const { own, inner } = operationsIn(rows, folded, later);
+  const innerFailures = failuresAmong(rows, inner);
+  const isOrigin = ({ spans, error }: Subject): boolean =>
+    error !== undefined && spans.some((span) => (rows.explanation.spans.flags[span]! & SPAN_FLAG.failureOrigin) !== 0);
+  const failedInside = innerFailures.find(isOrigin) ?? innerFailures.find(({ error }) => error) ?? innerFailures.at(-1);
   return [
     callsText(inner.filter(({ kind }) => kind === 'call' || kind === 'publish')),
-    failures && `${failures}${example !== '' && failedMembers > 1 ? ', for example' : ''}${example}.`,
-    failedInside === undefined ? '' : `Inside, ${failedInside.name} fails${reasonText(failedInside.facts.error)}.`,
+    members.length > 0 ? failedMembersText(failuresAmong(rows, own), own) : '',
+    failedInside === undefined ? '' : `Inside, ${failedInside.name} fails${causeText(failedInside)}.`,
+    members.length > 0 ? recoveryText(rows.explanation.spans, own) : '',
     afterwards,
   ];
 }
 
-/** Returns the descendants that start after the end of a row, or in a group, after the end of their member. */
-function laterRows(rows: TreeRows, fold: number): Set<number> {
+function failuresAmong(rows: TreeRows, subjects: readonly Subject[]): Subject[] {
+  return subjects.filter((subject) => subject.rows.some((row) => hasFailed(rows, row)));
+}
+
+function causeText({ error, errorStatus }: Subject): string {
+  return reasonText(error) || (errorStatus === undefined ? '' : ` with status ${errorStatus}`);
+}
+
+function failedMembersText(failed: readonly Subject[], members: readonly Subject[]): string {
+  const example = failed.find(({ error }) => error !== undefined) ?? failed[0];
+  if (example === undefined) return '';
+  const name = members.every((member) => member.name === example.name) ? '' : ` in ${example.name}`;
+  const cause = `${name}${causeText(example)}`;
+  return failed.length === 1
+    ? `1 of them fails${cause}.`
+    : `${grouped(failed.length)} of them fail${cause && ', for example'}${cause}.`;
+}
+
+function recoveryText(spans: SpanTable, members: readonly Subject[]): string {
+  const cancelled = members.flatMap(({ facts }) => facts.cancellation ?? []);
+  if (cancelled.length > 0) {
+    const when = new Set(cancelled.map(responsesText)).size === 1 ? responsesText(cancelled[0]!) : 'other responses';
+    return `${grouped(cancelled.length)} of them ${cancelled.length === 1 ? 'is' : 'are'} cancelled after ${when}.`;
+  }
+  const retries = members.filter((member) => isSuccessfulRetry(spans, member));
+  const attempt = retries[0]?.facts.attempt;
+  if (attempt === undefined) return '';
+  if (retries.length > 1) return `${grouped(retries.length)} of them succeed after a failure.`;
+  return attempt.isProven
+    ? `Attempt ${attempt.number} of ${attempt.count} succeeds.`
+    : '1 of them succeeds after a failure.';
+}
+
+/** Returns the descendants that start after the end of their folded row. */
+function laterRows(rows: TreeRows, folded: readonly number[]): Set<number> {
   const isTimed = (row: number): boolean =>
     rows.isGroup[row] === 0 && hasTimes(rows.explanation.spans, rows.span[row]!);
   const later = new Set<number>();
-  for (const outer of rows.isGroup[fold] === 1 ? childRows(rows, fold) : [fold]) {
+  for (const outer of folded) {
     const end = rows.end[outer]!;
     if (!isTimed(outer) || rows.lastEnd[outer]! <= end) continue;
     for (let row = outer + 1; row < rows.after[outer]!; row++)
@@ -256,16 +272,21 @@ function spansSentence(lead: string, count: number, failed: number): string {
   return `${lead} ${groupedCountText(count, 'span')}${failed > 0 ? `, of which ${grouped(failed)} failed` : ''}.`;
 }
 
-/** `own` has the operation of the row, or those of the members of a group. */
-function operationsIn(rows: TreeRows, fold: number, omitted: ReadonlySet<number>): Record<'own' | 'inner', Subject[]> {
+/** `own` has the operations of the folded rows themselves. */
+function operationsIn(
+  rows: TreeRows,
+  folded: readonly number[],
+  omitted: ReadonlySet<number>,
+): Record<'own' | 'inner', Subject[]> {
   const found: Record<'own' | 'inner', Subject[]> = { own: [], inner: [] };
   const described = new Set(omitted);
-  for (let row = fold; row < rows.after[fold]!; row++) {
-    if (rows.isGroup[row] === 1 || described.has(row)) continue;
-    const subject = subjectAt(rows, row);
-    for (const each of subject.rows) described.add(each);
-    const isOwn = rows.isGroup[fold] === 1 ? rows.parent[row] === fold : row === fold;
-    found[isOwn ? 'own' : 'inner'].push(subject);
+  for (const outer of folded) {
+    for (let row = outer; row < rows.after[outer]!; row++) {
+      if (rows.isGroup[row] === 1 || described.has(row)) continue;
+      const subject = subjectOf(rows, [row]);
+      for (const each of subject.rows) described.add(each);
+      found[row === outer ? 'own' : 'inner'].push(subject);
+    }
   }
   return found;
 }
@@ -273,10 +294,7 @@ function operationsIn(rows: TreeRows, fold: number, omitted: ReadonlySet<number>
 function callsText(calls: readonly Subject[]): string {
   if (calls.length === 0) return '';
   const counts = new Map<string, number>();
-  for (const { name, peer } of calls) {
-    const text = `${name}${peer && ` to ${peer}`}`;
-    counts.set(text, (counts.get(text) ?? 0) + 1);
-  }
+  for (const text of calls.map(targetText)) counts.set(text, (counts.get(text) ?? 0) + 1);
   const listed = [...counts].sort((a, b) => b[1] - a[1]).slice(0, counts.size > MAX_LISTED_CALLS ? 1 : undefined);
   const others = calls.length - listed.reduce((sum, [, count]) => sum + count, 0);
   const parts = listed.map(([text, count]) => `${count === 1 ? 'the call' : `${grouped(count)} calls`} ${text}`);

@@ -1,7 +1,7 @@
 /** Indexes the findings by span, for the steps of a span trace. */
-import type { Explanation, FailureFinding, Finding, LateFinding } from '../span-report/explanation';
-import type { RepeatedOperation, SpanError } from '../span-report/explanation';
-import { attemptChains, errorsIn, runsInOrder } from '../span-report/finding-spans';
+import type { Cancellation, Explanation, FailureFinding, Finding, LateFinding } from '../span-report/explanation';
+import type { RepeatedOperation } from '../span-report/explanation';
+import { attemptChains, runsInOrder } from '../span-report/finding-spans';
 
 interface Ordinal {
   /** 1-based. */
@@ -10,7 +10,7 @@ interface Ordinal {
 }
 
 export interface SpanFacts {
-  error?: SpanError;
+  cancellation?: Cancellation | undefined;
   outerError?: FailureFinding['outerError'];
   timedOut?: boolean;
   /** Without `isProven`, the calls may be different requests to one URL. */
@@ -45,9 +45,11 @@ function indexFindings({ findings, spans, root, focus }: Explanation): ReadonlyM
   }
 
   function addErrors(finding: Finding): void {
-    for (const failed of errorsIn(finding)) for (const span of failed.spans) of(span).error ??= failed.error;
     if (finding.kind !== 'failure') return;
-    for (const span of finding.spans) of(span).timedOut = finding.timedOut;
+    const { timedOut, cancellation } = finding;
+    for (const span of finding.spans) Object.assign(of(span), { timedOut }, cancellation && { cancellation });
+    for (const { server, ...end } of cancellation?.finished ?? [])
+      of(server).late ??= { ...end, hasOtherSuccess: false };
     if (finding.propagatedTo !== undefined) of(focus?.whole.root ?? root).origin = finding;
     // A finding with several spans does not say which of them the reported error belongs to.
     if (finding.spans.length === 1) of(finding.spans[0]!).outerError = finding.outerError;

@@ -1,5 +1,6 @@
 /** The spans that a step describes as one operation: a client span, its wrappers and its server span. */
-import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
+import { AGENT_STEP, SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
+import type { SpanStep } from '../span-report/selection';
 import { childRows, timedSpan } from '../span-report/tree-rows';
 import type { TreeRows } from '../span-report/tree-rows';
 
@@ -16,11 +17,16 @@ export interface Operation {
 const MAX_NESTED_ROWS = 5;
 const CONNECTING = SPAN_FLAG.setup | SPAN_FLAG.poolWait;
 
+/** Returns the rows that a step folds, or undefined if it has one operation. */
+export function membersOf(rows: TreeRows, { row, repetition }: SpanStep): readonly number[] | undefined {
+  return repetition?.members ?? (rows.isGroup[row] === 1 ? childRows(rows, row) : undefined);
+}
+
 /** A group has the operation of its first member. */
 export function operationAt(rows: TreeRows, row: number): Operation {
   const nested = [rows.isGroup[row] === 1 ? row + 1 : row];
   while (nested.length < MAX_NESTED_ROWS) {
-    const inner = continuationOf(rows, nested.at(-1)!);
+    const inner = continuationOf(rows, nested.at(-1)!) ?? agentContinuationOf(rows, nested);
     if (inner === undefined) break;
     nested.push(inner);
   }
@@ -33,7 +39,8 @@ export function operationAt(rows: TreeRows, row: number): Operation {
 function continuationOf(rows: TreeRows, row: number): number | undefined {
   const { role, flags } = rows.explanation.spans;
   if (role[rows.span[row]!] !== SPAN_ROLE.client) return undefined;
-  const isRemote = (span: number): boolean => role[span] !== SPAN_ROLE.internal && (flags[span]! & CONNECTING) === 0;
+  const isRemote = (span: number): boolean =>
+    role[span] !== SPAN_ROLE.internal && (flags[span]! & (CONNECTING | SPAN_FLAG.duplicate)) === 0;
   const remote = childRows(rows, row).filter((child) => isRemote(rows.span[child]!));
   const [only] = remote;
   if (only === undefined || remote.length > 1 || rows.isGroup[only] === 1) return undefined;
@@ -41,6 +48,30 @@ function continuationOf(rows: TreeRows, row: number): number | undefined {
   return innerRole === SPAN_ROLE.server || (innerRole === SPAN_ROLE.client && wrapsCall(rows, row, only))
     ? only
     : undefined;
+}
+
+/** Returns the only request of a model call or a tool, through its wrappers, or the MCP span in that request's server. */
+function agentContinuationOf(rows: TreeRows, nested: readonly number[]): number | undefined {
+  const { role, flags, lane, peerLane } = rows.explanation.spans;
+  const row = nested.at(-1)!;
+  const span = rows.span[row]!;
+  if ((flags[rows.span[nested[0]!]!]! & AGENT_STEP) === 0 || peerLane[span]! >= 0) return undefined;
+  for (let inner = row + 1; rows.childCount[inner - 1] === 1 && rows.isGroup[inner] === 0; inner++) {
+    const outer = rows.client[inner]! < 0 ? rows.span[inner]! : rows.client[inner]!;
+    if (lane[outer] !== lane[span] || (flags[outer]! & SPAN_FLAG.query) !== 0) return undefined;
+    if (role[outer] === SPAN_ROLE.internal) {
+      if ((flags[outer]! & (AGENT_STEP | SPAN_FLAG.failureOrigin)) !== 0) return undefined;
+    } else if (role[span] === SPAN_ROLE.server) {
+      const isMcpServer = role[outer] === SPAN_ROLE.server && (flags[outer]! & SPAN_FLAG.tool) !== 0;
+      return isMcpServer && (flags[span]! & SPAN_FLAG.late) === 0 ? inner : undefined;
+    } else {
+      // A model call inside a tool is a step of its own, as is a failure that the tool has handled.
+      const isOtherStep = (flags[outer]! & ~flags[span]! & (SPAN_FLAG.model | SPAN_FLAG.failed)) !== 0;
+      const isRequest = role[span] === SPAN_ROLE.internal && role[outer] === SPAN_ROLE.client;
+      return isRequest && !isOtherStep && wrapsCall(rows, row, inner) ? inner : undefined;
+    }
+  }
+  return undefined;
 }
 
 /** A shorter call inside a client span is only a part of its work, such as fetching a token. */

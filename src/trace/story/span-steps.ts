@@ -1,17 +1,19 @@
 /**
  * The steps of a span trace. The tree has one for each visible row. The timeline has one for each operation of the
- * story, in time order, or two if other steps lie inside the operation. A folded repetition is one step in both.
+ * story, in time order, or two if other steps lie inside the operation. A folded group is one step in
+ * the tree, and a folded repetition on the timeline.
  */
 import { firstWhere } from '../../base/structures/binary-search';
 import { addTo } from '../../base/structures/collections';
-import type { SpanSelection, SpanStep } from '../span-report/selection';
+import type { Repetition, SpanSelection, SpanStep } from '../span-report/selection';
 import { FOLD, positionOf } from '../span-report/tree-folds';
 import type { Unfolded } from '../span-report/tree-folds';
-import { childRows } from '../span-report/tree-rows';
+import { isWithin } from '../span-report/tree-rows';
 import type { TreeRows } from '../span-report/tree-rows';
 import type { Columns } from '../trace';
 import { spanFactsOf } from './span-facts';
-import { operationAt } from './span-operation';
+import { membersOf, operationAt } from './span-operation';
+import { repetitionsAmong } from './span-repetitions';
 import { hasMessages, storySpans } from './spans';
 
 export interface SpanSteps {
@@ -22,16 +24,24 @@ export interface SpanSteps {
   indexOf(step: SpanStep): number;
   /** Whether the descendants of a row have no steps of their own. */
   isFolded(row: number): boolean;
+  /** On the timeline: returns the first member of the innermost repetition that contains a step. */
+  repetitionAround?(step: SpanStep): number | undefined;
 }
 
 interface TimelineStepOptions {
-  /** The repetitions that the user has unfolded. */
+  /** The first member of each repetition that the user has unfolded. */
   readonly unfolded?: ReadonlySet<number>;
   readonly isLaneHidden?: (lane: number) => boolean;
 }
 
-/** A smaller group is folded only if that hides no failure or finding, and changes no order. */
-const MIN_ALWAYS_FOLDED = 5;
+interface Outline {
+  /** The steps in depth-first order, with siblings in order of their start. */
+  readonly steps: SpanStep[];
+  /** For each row: the row of the steps that describe it, or -1. */
+  readonly owner: Int32Array;
+  /** The repetition of each of its members, whether it is folded or not. */
+  readonly repetitions: Map<number, Repetition>;
+}
 
 export function treeSteps(rows: TreeRows, unfolded: Unfolded, visible: Int32Array): SpanSteps {
   return {
@@ -44,8 +54,8 @@ export function treeSteps(rows: TreeRows, unfolded: Unfolded, visible: Int32Arra
 }
 
 export function timelineSteps(columns: Columns, rows: TreeRows, options: TimelineStepOptions = {}): SpanSteps {
-  const owner = ownersOf(columns, rows, options);
-  const timed = stepsInTreeOrder(rows, owner).map((step) => ({ step, us: timeOfStep(rows, step) }));
+  const { steps, owner, repetitions } = outlineOf(columns, rows, options);
+  const timed = steps.map((step) => ({ step, us: timeOfStep(rows, step) }));
   // The sort is stable, so that a caller precedes its callee at the same time.
   timed.sort((a, b) => a.us - b.us);
   const indicesOfRow = new Map<number, number[]>();
@@ -62,6 +72,11 @@ export function timelineSteps(columns: Columns, rows: TreeRows, options: Timelin
       return Math.max(0, firstWhere(0, timed.length, (index) => timed[index]!.us > us) - 1);
     },
     isFolded: (row) => rows.isGroup[row] === 1,
+    repetitionAround(step) {
+      let row = rows.isGroup[step.row] === 1 ? step.row + 1 : step.row;
+      while (row >= 0 && !repetitions.has(row)) row = rows.parent[row]!;
+      return repetitions.get(row)?.members[0];
+    },
   };
 }
 
@@ -82,54 +97,93 @@ export function eventOfStep(rows: TreeRows, { row, phase }: SpanStep): number {
 }
 
 export function stepSelection(rows: TreeRows, step: SpanStep): SpanSelection {
-  const members = rows.isGroup[step.row] === 1 ? childRows(rows, step.row) : [step.row];
+  const members = membersOf(rows, step) ?? [step.row];
   return { spans: members.map((member) => rows.span[member]!), step };
 }
 
-/** Returns whether the timeline folds a row until the user unfolds it. */
-export function isRepetition(rows: TreeRows, row: number): boolean {
-  if (rows.isGroup[row] !== 1) return false;
-  if (rows.childCount[row]! >= MIN_ALWAYS_FOLDED) return true;
-  const facts = spanFactsOf(rows.explanation);
-  const next = rows.after[row]!;
-  const isInterleaved = next < rows.length && rows.start[next]! < rows.start[childRows(rows, row).at(-1)!]!;
-  if (isInterleaved || rows.failedBelow[row]! > 0) return false;
-  for (let inner = row + 1; inner < next; inner++)
-    if (facts.has(rows.span[inner]!) || facts.has(rows.client[inner]!)) return false;
-  return true;
+function outlineOf(columns: Columns, rows: TreeRows, { unfolded, isLaneHidden }: TimelineStepOptions): Outline {
+  const { after, parent } = rows;
+  const drawnBefore = countDrawnRows(columns, rows, isLaneHidden);
+  const hasDrawn = (from: number, to: number): boolean => drawnBefore[to]! > drawnBefore[from]!;
+  const owner = new Int32Array(rows.length).fill(-1);
+  const repetitions = new Map<number, Repetition>();
+  const wholeSteps: SpanStep[] = [];
+  const pending: number[] = [];
+  addSiblings(0, rows.length);
+  while (pending.length > 0) {
+    const row = pending.pop()!;
+    const repetition = repetitions.get(row);
+    if (repetition !== undefined && unfolded?.has(repetition.members[0]!) !== true) {
+      if (owner[row]! < 0) addFold(repetition);
+      continue;
+    }
+    if (owner[row]! < 0 && hasDrawn(row, row + 1)) {
+      for (const inner of operationAt(rows, row).rows) owner[inner] = row;
+      wholeSteps.push({ row, phase: 'whole' });
+    }
+    addSiblings(row + 1, after[row]!);
+  }
+  return { steps: withPhases(rows, wholeSteps), owner, repetitions };
+
+  function addSiblings(from: number, to: number): void {
+    if (!hasDrawn(from, to)) return;
+    const siblings = siblingsInOrder(rows, from, to).filter((row) => hasDrawn(row, after[row]!));
+    for (const repetition of repetitionsAmong(rows, siblings))
+      for (const member of repetition.members) repetitions.set(member, repetition);
+    for (const row of siblings.reverse()) pending.push(row);
+  }
+
+  function addFold(repetition: Repetition): void {
+    const { members, sequence } = repetition;
+    const group = parent[members[0]!]!;
+    const isWholeGroup = sequence === undefined && members.length === rows.childCount[group];
+    const step: SpanStep = isWholeGroup
+      ? { row: group, phase: 'whole' }
+      : { row: members[0]!, phase: 'whole', repetition };
+    for (const member of members) owner.fill(step.row, member, after[member]);
+    wholeSteps.push(step);
+  }
 }
 
-/** Returns for each row the row whose steps describe it, or -1. */
-function ownersOf(columns: Columns, rows: TreeRows, { unfolded, isLaneHidden }: TimelineStepOptions): Int32Array {
-  const { explanation, after } = rows;
+/** Returns for each row the number of earlier rows that the timeline draws. The root always counts. */
+function countDrawnRows(columns: Columns, rows: TreeRows, isLaneHidden?: (lane: number) => boolean): Int32Array {
+  const { explanation } = rows;
   const isStorySpan = hasMessages(columns) ? storySpans(explanation) : (): boolean => true;
   const isDrawn = (span: number): boolean =>
     span >= 0 && isStorySpan(span) && isLaneHidden?.(explanation.spans.lane[span]!) !== true;
-  const owner = new Int32Array(rows.length).fill(-1);
+  const before = new Int32Array(rows.length + 1);
   for (let row = 0; row < rows.length; row++) {
-    if (owner[row]! >= 0) continue;
-    if (rows.isGroup[row] === 1) {
-      const isFolded = unfolded?.has(row) !== true && isRepetition(rows, row);
-      if (isFolded && rows.span.subarray(row, after[row]).some(isDrawn)) owner.fill(row, row, after[row]);
-    } else if (row === 0 || isDrawn(rows.span[row]!) || isDrawn(rows.client[row]!))
-      for (const inner of operationAt(rows, row).rows) owner[inner] = row;
+    const counts = rows.isGroup[row] === 0 && (row === 0 || isDrawn(rows.span[row]!) || isDrawn(rows.client[row]!));
+    before[row + 1] = before[row]! + Number(counts);
   }
-  return owner;
+  return before;
 }
 
-function stepsInTreeOrder(rows: TreeRows, owner: Int32Array): SpanStep[] {
+/** Returns the outermost rows of a range, with the members of a group in place of the group. */
+function siblingsInOrder({ isGroup, after, start, span, client }: TreeRows, from: number, to: number): number[] {
+  const siblings: number[] = [];
+  for (let row = from; row < to; row = isGroup[row] === 1 ? row + 1 : after[row]!)
+    if (isGroup[row] === 0) siblings.push(row);
+  // Some SDKs round start times, so the order of the file decides a tie. The root stays first.
+  const rankOf = (row: number): number => (row === 0 ? -1 : client[row]! < 0 ? span[row]! : client[row]!);
+  return siblings.sort((a, b) => start[a]! - start[b]! || rankOf(a) - rankOf(b));
+}
+
+/** Splits each operation with other steps inside it, or with late work, into its start and its end. */
+function withPhases(rows: TreeRows, wholeSteps: readonly SpanStep[]): SpanStep[] {
   const facts = spanFactsOf(rows.explanation);
-  const owners = owner.filter((each, row) => each === row);
   const steps: SpanStep[] = [];
   /** The last steps of the enclosing operations, innermost last. */
   const pending: SpanStep[] = [];
-  for (const [k, row] of owners.entries()) {
-    while (pending.length > 0 && rows.after[pending.at(-1)!.row]! <= row) steps.push(pending.pop()!);
-    const next = owners[k + 1] ?? rows.length;
+  for (const [k, step] of wholeSteps.entries()) {
+    const { row } = step;
+    while (pending.length > 0 && !isWithin(rows, row, pending.at(-1)!.row)) steps.push(pending.pop()!);
+    const next = wholeSteps[k + 1]?.row ?? rows.length;
     // The consumer of a message usually starts after the end of its producer.
-    const hasInnerSteps = next < rows.after[row]! && rows.start[next]! < rows.end[row]!;
-    const isLate = rows.isGroup[row] === 0 && facts.get(operationAt(rows, row).span)?.late !== undefined;
-    steps.push({ row, phase: hasInnerSteps || isLate ? 'start' : 'whole' });
+    const hasInnerSteps = isWithin(rows, next, row) && rows.start[next]! < rows.end[row]!;
+    const isFold = rows.isGroup[row] === 1 || step.repetition !== undefined;
+    const isLate = !isFold && facts.get(operationAt(rows, row).span)?.late !== undefined;
+    steps.push(hasInnerSteps || isLate ? { row, phase: 'start' } : step);
     if (isLate) pending.push({ row, phase: 'late' });
     if (hasInnerSteps || isLate) pending.push({ row, phase: 'end' });
   }

@@ -1,8 +1,10 @@
 /**
- * The story of a trace that was recorded as spans: roots, server and consumer spans, calls, queue messages, and the
- * spans in which a failure begins or that wait long for a pool. It omits other inner spans and all logs.
+ * The story of a trace that was recorded as spans: roots, server and consumer spans, calls, queue messages, the
+ * model calls and tools of an agent, attempts, and the spans in which a failure begins or that wait long for a pool. It
+ * omits other inner spans, all logs, and the second record of a tool call.
  */
-import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
+import { isMessageEvent } from '../kinds';
+import { AGENT_STEP, SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
 import type { Explanation } from '../span-report/explanation';
 import { KIND } from '../trace';
 import type { Columns } from '../trace';
@@ -11,15 +13,30 @@ import type { Columns } from '../trace';
 export function storySpans({ spans, findings }: Explanation): (span: number) => boolean {
   const { parent, lane, peerLane, role, flags } = spans;
   const named = new Set(
-    findings.flatMap(({ kind, spans: found }) => (kind === 'failure' || kind === 'pool' ? found : [])),
+    findings.flatMap(({ kind, spans: found }) =>
+      kind === 'failure' || kind === 'pool' || kind === 'retry' ? found : [],
+    ),
   );
-  return (span) =>
+  const isNotable = (span: number): boolean =>
     parent[span]! < 0 ||
     lane[parent[span]!] !== lane[span] ||
     peerLane[span]! >= 0 ||
     (flags[span]! & SPAN_FLAG.call) !== 0 ||
     (role[span] !== SPAN_ROLE.internal && role[span] !== SPAN_ROLE.client) ||
     named.has(span);
+  return (span) => (flags[span]! & AGENT_STEP) !== 0 || ((flags[span]! & SPAN_FLAG.duplicate) === 0 && isNotable(span));
+}
+
+/** A tool span may also send the request to its server. Only its messages without a span at the other end are duplicates. */
+export function isDuplicateMessage(
+  { kind, partner }: Pick<Columns, 'kind' | 'partner'>,
+  { spans, spanOfEvent }: Explanation,
+  event: number,
+): boolean {
+  const span = spanOfEvent[event] ?? -1;
+  if (span < 0 || (spans.flags[span]! & SPAN_FLAG.duplicate) === 0 || !isMessageEvent(kind[event]!)) return false;
+  const other = spanOfEvent[partner[event]!] ?? -1;
+  return other < 0 || other === span || (spans.flags[span]! & SPAN_FLAG.tool) === 0;
 }
 
 /** Returns whether a trace has messages. Without them, its inner spans are its only content. */
@@ -42,7 +59,7 @@ export function omittedBySpanStory(columns: Columns, explanation: Explanation): 
   const showsAllSpans = !hasMessages(columns);
   return (event) => {
     const kind = columns.kind[event];
-    if (kind === KIND.note) return true;
+    if (kind === KIND.note || isDuplicateMessage(columns, explanation, event)) return true;
     const span = explanation.spanOfEvent[event] ?? -1;
     return (kind === KIND.begin || kind === KIND.end) && !showsAllSpans && span >= 0 && !isStorySpan(span);
   };

@@ -12,8 +12,8 @@ import { laneContext } from '../../store/host/menu-context';
 
 export interface TimelineHeads {
   readonly element: HTMLElement;
-  /** `names` has the name of each node, fitted to the heads. */
-  draw(run: Run, lanes: LaneLayout, names: readonly string[]): void;
+  /** `names` has the lines of each node's name, fitted to the heads. */
+  draw(run: Run, lanes: LaneLayout, names: readonly (readonly string[])[]): void;
 }
 
 const HEAD_PX = 36;
@@ -72,7 +72,7 @@ export function createTimelineHeads(
           data-node=${id}
           data-vscode-context=${laneContext(run, id)}
           style=${styleMap({ top: `${Math.round(y - 12)}px`, height: `${HEAD_PX}px` })}
-        ><span class="name">${names[box.node]}</span>${role === undefined ? nothing : html`<span class="role">${role}</span>`}</div>`;
+        >${names[box.node]?.map((line) => html`<span class="name">${line}</span>`)}${role === undefined ? nothing : html`<span class="role">${role}</span>`}</div>`;
       };
       render(
         repeat(boxes, ({ node }) => node, head),

@@ -2,8 +2,8 @@
  * The interactive timeline of a span trace. It redraws the window on each change, which costs the same for any length
  * of the trace. `viewport.ts` has the zoom and the scroll position.
  */
-import { truncatedLine } from '../../../src/base/wording/text';
-import { fitNames } from '../../../src/diagram/content/heads/short-names';
+import { timelineNameLines } from '../../../src/diagram/content/heads/lane-names';
+import { displayName } from '../../../src/trace/names';
 import { BOLD_WIDTH_FACTOR } from '../../../src/diagram/frame/ruler';
 import { barOfSpan, barOnLane } from '../../../src/diagram/timeline/bars';
 import { drawTimeline } from '../../../src/diagram/timeline/draw';
@@ -51,7 +51,6 @@ const NAME_FACTOR = (13 / FONT_PX) * BOLD_WIDTH_FACTOR;
 const NAME_PAD_PX = 24;
 /** The padding of a head in timeline.css. */
 const HEAD_PAD_PX = 18;
-const MAX_NAME_CHARS = 300;
 
 export function createTimelineView({
   scope,
@@ -84,7 +83,7 @@ export function createTimelineView({
   let frame: TimelineFrame | undefined;
   let isCrowded = false;
   let font = '';
-  let names: readonly string[] = [];
+  let names: readonly (readonly string[])[] = [];
   /** The step and the selection that the viewport has followed. */
   let followed: { readonly step: number; readonly selection: SpanSelection | undefined } | undefined;
   store.on('run', () => (followed = undefined));
@@ -139,15 +138,13 @@ export function createTimelineView({
   }
 
   function measure({ columns }: Run): void {
-    const namePx = columns.nodes.reduce((px, { id }) => Math.max(px, ruler.widthPx(id)), 0) * NAME_FACTOR + NAME_PAD_PX;
+    const namePx =
+      columns.nodes.reduce((px, node) => Math.max(px, ruler.widthPx(displayName(node))), 0) * NAME_FACTOR + NAME_PAD_PX;
     const headsPx = Math.round(
       Math.max(MIN_HEADS_PX, Math.min(namePx, MAX_HEADS_PX, element.clientWidth * MAX_HEADS_SHARE)),
     );
     element.style.setProperty('--heads', `${headsPx}px`);
-    names = fitNames(
-      columns.nodes.map(({ id }) => truncatedLine(id, MAX_NAME_CHARS)),
-      (text) => ruler.widthPx(text) * NAME_FACTOR <= headsPx - HEAD_PAD_PX,
-    );
+    names = timelineNameLines(columns.nodes, (text) => ruler.widthPx(text) * NAME_FACTOR <= headsPx - HEAD_PAD_PX);
   }
 
   function onScroll(): void {

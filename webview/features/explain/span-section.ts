@@ -6,7 +6,7 @@ import { formatOffset } from '../../../src/base/wording/duration';
 import type { SpanDetail } from '../../../src/trace/span-report/explained';
 import { isUnrecovered, SPAN_FLAG, SPAN_ROLE } from '../../../src/trace/span-report/explanation';
 import type { Explanation, SpanTable } from '../../../src/trace/span-report/explanation';
-import { spanLabel, targetOf } from '../../../src/trace/span-report/operation';
+import { spanLabel } from '../../../src/trace/span-report/operation';
 import { spanColour } from '../../../src/trace/span-report/service-colours';
 import { spanSource, stacksOf } from '../../../src/trace/span-report/span-source';
 import { durationText, qualifiedName, shortName } from '../../../src/trace/span-report/text';
@@ -20,6 +20,7 @@ import type { OpenSource } from './span-data';
 import { callerOf, innerSpansOf } from './span-relations';
 import type { InnerSpan } from './span-relations';
 import { stackBlock } from './stack-block';
+import { ownName, peerName } from '../../../src/trace/span-report/party-names';
 
 const INITIAL_INNER_SPANS = 8;
 const INITIAL_LOGS = 10;
@@ -64,7 +65,7 @@ export function createSpanSection(
     const caller = callerOf(spans, span);
     if (caller < 0) return nothing;
     const parent = spans.parent[span]!;
-    const name = qualifiedName({ service: spans.texts[spans.service[caller]!]!, name: nameOf(spans, caller) });
+    const name = qualifiedName({ service: ownName(spans, [caller]), name: nameOf(spans, caller) });
     const role = spans.role[span];
     const verb = role === SPAN_ROLE.internal ? 'inside' : role === SPAN_ROLE.consumer ? 'sent by' : 'called by';
     const isSender = spans.role[parent] === SPAN_ROLE.client || spans.role[parent] === SPAN_ROLE.producer;
@@ -83,7 +84,7 @@ export function createSpanSection(
     if (inner.length === 0) return nothing;
     const shown = limits.of('inner spans', INITIAL_INNER_SPANS);
     const item = ({ span, depth }: InnerSpan): TemplateResult => {
-      const service = spans.service[span] === spans.service[outer] ? '' : spans.texts[spans.service[span]!]!;
+      const service = spans.lane[span] === spans.lane[outer] ? '' : ownName(spans, [span]);
       const failed = (spans.flags[span]! & SPAN_FLAG.failed) !== 0;
       return html`<li data-depth=${Math.min(depth, MAX_INDENT)}>
         ${spanLink(span, qualifiedName({ service, name: nameOf(spans, span) }))}${failed ? html`<span class="failed ${recoveryClass(spans, span)}">${icon('error')} failed</span>` : nothing}
@@ -118,10 +119,10 @@ function processDetails(trace: string, { id, process }: SpanDetail): TemplateRes
   </details>`;
 }
 
-/** Returns the service of a span, followed by its callee if it has one. */
+/** Returns the lane of a span, followed by its callee if it has one. */
 function partiesText(spans: SpanTable, span: number): string {
-  const parties = new Set([spans.service[span]!, targetOf(spans, span)]);
-  return Array.from(parties, (text) => shortName(spans.texts[text]!)).join(' → ');
+  const own = ownName(spans, [span]);
+  return Array.from(new Set([own, peerName(spans, [span]) ?? own]), shortName).join(' → ');
 }
 
 function nameOf(spans: SpanTable, span: number): string {

@@ -65,7 +65,7 @@ export function startSelection(state: StoreState, hidden: VisibilityController, 
 
 function savedOf({ finding, row, step, spans }: SpanSelection, span: number): SavedSelection {
   if (finding !== undefined) return { of: 'finding', index: finding };
-  if (step !== undefined && spans.length > 1) return { of: 'group', index: span };
+  if (step !== undefined && step.repetition === undefined && spans.length > 1) return { of: 'group', index: span };
   return row === undefined ? { of: 'span', index: span } : { of: 'row', index: row };
 }
 

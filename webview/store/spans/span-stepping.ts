@@ -9,13 +9,7 @@ import { spanCaption } from '../../../src/trace/story/span-captions';
 import { spanFactsOf } from '../../../src/trace/story/span-facts';
 import { messagesOfStep } from '../../../src/trace/story/span-messages';
 import { operationAt } from '../../../src/trace/story/span-operation';
-import {
-  eventOfStep,
-  isRepetition,
-  stepSelection,
-  timeOfStep,
-  timelineSteps,
-} from '../../../src/trace/story/span-steps';
+import { eventOfStep, stepSelection, timeOfStep, timelineSteps } from '../../../src/trace/story/span-steps';
 import type { SpanSteps } from '../../../src/trace/story/span-steps';
 import { KIND } from '../../../src/trace/trace';
 import type { CurrentStep } from '../steps/current-step';
@@ -59,7 +53,7 @@ export function createSpanStepping(
       return showsOperations && !showsEverything && !isTooLarge ? stepsOfTimeline(run, run.explanation) : undefined;
     },
     setTreeSteps(steps) {
-      tree = { of: steps.rows.explanation, steps: withPosition(state.run!, steps, false) };
+      tree = { of: steps.rows.explanation, steps: withPosition(state.run!, steps) };
       state.notify('visible');
     },
   };
@@ -74,14 +68,14 @@ export function createSpanStepping(
     if (timeline?.inputs.every((input, k) => input === inputs[k]) === true) return timeline.steps;
     const rows = treeRowsOf(explanation);
     const steps = timelineSteps(run.columns, rows, {
-      unfolded: new Set(unfoldedSpans(explanation).map((span) => rows.parent[rows.rowOf[span]!]!)),
+      unfolded: new Set(unfoldedSpans(explanation).map((span) => rows.rowOf[span]!)),
       isLaneHidden: (lane) => hiddenLanes.includes(run.columns.nodes[lane]!.id),
     });
-    timeline = { inputs, steps: withPosition(run, steps, true) };
+    timeline = { inputs, steps: withPosition(run, steps) };
     return timeline.steps;
   }
 
-  function withPosition(run: Run, steps: SpanSteps, isTimeline: boolean): RecordingSteps {
+  function withPosition(run: Run, steps: SpanSteps): RecordingSteps {
     const { rows } = steps;
     return {
       count: steps.count,
@@ -101,7 +95,7 @@ export function createSpanStepping(
         return step && Math.round(timeOfStep(rows, step));
       },
       get repetition() {
-        return isTimeline ? repetitionAround(rows, steps.at(steps.indexOf(selectedStep(run, rows))).row) : undefined;
+        return repetitionAround(steps, steps.at(steps.indexOf(selectedStep(run, rows))));
       },
       stepOf: (event) => steps.indexOf(event === state.step ? selectedStep(run, rows) : stepAtEvent(run, rows, event)),
       captionOf: (index) => spanCaption(run.columns, steps, steps.at(index)),
@@ -112,7 +106,10 @@ export function createSpanStepping(
     function describedStep(): SpanStep {
       const selected = selectedStep(run, rows);
       const step = steps.at(steps.indexOf(selected));
-      const isPart = rows.isGroup[step.row] === 0 && operationAt(rows, step.row).rows.includes(selected.row);
+      const isFold = rows.isGroup[step.row] === 1 || step.repetition !== undefined;
+      const isPart = isFold
+        ? selected.repetition !== undefined
+        : operationAt(rows, step.row).rows.includes(selected.row);
       return isPart ? step : { row: selected.row, phase: 'whole' };
     }
   }
@@ -134,18 +131,18 @@ export function createSpanStepping(
     selectSpans(state, current, stepSelection(rows, step), isOnHiddenLane ? -1 : event);
   }
 
-  function repetitionAround(rows: TreeRows, row: number): RecordingSteps['repetition'] {
-    let group = row;
-    while (group >= 0 && !isRepetition(rows, group)) group = rows.parent[group]!;
-    if (group < 0) return undefined;
-    const isFolded = group === row;
+  function repetitionAround(steps: SpanSteps, step: SpanStep): RecordingSteps['repetition'] {
+    const first = steps.repetitionAround?.(step);
+    if (first === undefined) return undefined;
+    const { rows } = steps;
+    const { explanation } = rows;
+    const isFolded = !unfoldedSpans(explanation).includes(rows.span[first]!);
     const toggle = (): void => {
-      const { explanation } = rows;
-      const others = unfoldedSpans(explanation).filter((span) => span !== rows.span[group]);
-      unfolded = { trace: explanation.summary.trace, spans: isFolded ? [...others, rows.span[group]!] : others };
-      const steps = stepsOfTimeline(state.run!, explanation);
-      select(rows, { row: group, phase: 'whole' });
-      steps.goTo(steps.current);
+      const others = unfoldedSpans(explanation).filter((span) => span !== rows.span[first]);
+      unfolded = { trace: explanation.summary.trace, spans: isFolded ? [...others, rows.span[first]!] : others };
+      const toggled = stepsOfTimeline(state.run!, explanation);
+      select(rows, { row: first, phase: 'whole' });
+      toggled.goTo(toggled.current);
     };
     return { isFolded, toggle };
   }

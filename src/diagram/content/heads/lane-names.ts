@@ -1,10 +1,13 @@
 /** The names of lanes, abbreviated or wrapped for the space that they have. */
 import { firstWhere } from '../../../base/structures/binary-search';
+import { truncatedLine } from '../../../base/wording/text';
 import { nodesAt } from '../../structure/lane-list';
 import type { LaneList } from '../../structure/lane-list';
-import { distinctNames } from './short-names';
+import { distinctNames, fitNames } from './short-names';
 import type { Fits } from './short-names';
 import type { Scene } from '../../scene/scene';
+import { displayName } from '../../../trace/names';
+import type { TraceNode } from '../../../trace/trace';
 
 type Columns = Pick<Scene['columns'], 'nodes'>;
 
@@ -22,14 +25,14 @@ const cache = new WeakMap<Columns['nodes'], Map<number, readonly string[]>>();
  * depend only on the display width of a text.
  */
 export function laneName({ nodes }: Columns, node: number, fits: Fits): string {
-  const name = nodes[node]?.id ?? '';
+  const name = displayName(nodes[node]);
   if (name === '' || fits(name)) return name;
   const byWidth = cache.get(nodes) ?? new Map<number, readonly string[]>();
   cache.set(nodes, byWidth);
   const width = firstWhere(0, MAX_WIDTH, (length) => !fits('x'.repeat(length + 1)));
   // Nodes may be added while a trace is loading.
   if (byWidth.get(width)?.length !== nodes.length) {
-    const names = nodes.map(({ id }) => id);
+    const names = nodes.map(displayName);
     byWidth.set(width, distinctNames(names, fits));
   }
   return byWidth.get(width)![node]!;
@@ -39,15 +42,39 @@ export function laneName({ nodes }: Columns, node: number, fits: Fits): string {
 export function laneNameLines(columns: Columns, lanes: LaneList, index: number, fits: Fits): readonly string[] {
   const { nodes } = columns;
   const members = nodesAt(lanes, index).toSorted((a, b) => a - b);
-  const names = members.map((node) => nodes[node]!.id);
-  const { role = '' } = nodes[members[0]!]!;
+  const names = members.map((node) => displayName(nodes[node]));
+  const { role = '', label } = nodes[members[0]!]!;
   const isSingle = names.length === 1;
+  if (isSingle && label !== undefined && !fits(label)) return serviceAndInstance(label);
   const candidates = isSingle ? names : names.length > MAX_LISTED ? [] : [names.join(', '), withoutRepeatedStem(names)];
   const allFit = (lines: readonly string[]): boolean => lines.every(fits);
   return (
     [...candidates.map((text) => [text]), ...candidates.flatMap(wrappings)].find(allFit) ?? [
       isSingle ? laneName(columns, members[0]!, fits) : countedName(nodes, names.length, role),
     ]
+  );
+}
+
+/** Returns the name of each lane of a timeline, on one or two lines that fit. A role takes the second line. */
+export function timelineNameLines(nodes: readonly TraceNode[], fits: Fits): (readonly string[])[] {
+  const wrapped = nodes.map((node) => {
+    const name = truncatedLine(displayName(node), MAX_WIDTH);
+    if (fits(name) || node.role !== undefined) return [name];
+    if (node.label !== undefined) return serviceAndInstance(name);
+    return wrappings(name).find((lines) => lines.every(fits)) ?? [name];
+  });
+  const distinct = [...new Set(wrapped.flat())];
+  const fitted = new Map(fitNames(distinct, fits).map((line, k) => [distinct[k]!, line]));
+  return wrapped.map((lines) => lines.map((line) => fitted.get(line)!));
+}
+
+/** Breaks the name of an instance, so that its service is never elided as a common prefix. */
+function serviceAndInstance(label: string): string[] {
+  const options = wrappings(label);
+  return (
+    options.findLast(([first]) => first!.endsWith(' ')) ??
+    options.find(([first]) => !first!.includes('.')) ??
+    options[0] ?? [label]
   );
 }
 

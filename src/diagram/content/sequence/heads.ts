@@ -16,7 +16,8 @@ export function headsOf(frame: TextFrame): string[][] {
   const fits = (name: string): boolean => displayWidth(name) <= MAX_NAME_WIDTH;
   return nodesIn(frame).map((node, index) => {
     const lines = laneNameLines(scene.columns, lanes, index, fits);
-    const name = nodesAt(lanes, index).length > 1 ? lines.join('') : laneName(scene.columns, node, fits);
+    const isInstance = scene.columns.nodes[node]!.label !== undefined && lines.every(fits);
+    const name = isInstance || nodesAt(lanes, index).length > 1 ? lines.join('') : laneName(scene.columns, node, fits);
     const { kind, role: constantRole, clock } = headFacts(scene, node, stillTime(frame));
     const role = kind || constantRole;
     const setting = settingOf(scene, node);

@@ -4,6 +4,7 @@ import { formatDuration } from '../../../../base/wording/duration';
 import { truncatedLine } from '../../../../base/wording/text';
 import { SPAN_FLAG, isUnrecovered } from '../../../../trace/span-report/explanation';
 import type { SpanTable } from '../../../../trace/span-report/explanation';
+import { spanLabel } from '../../../../trace/span-report/operation';
 import { hasTimes } from '../../../../trace/span-report/tree-rows';
 import { KIND } from '../../../../trace/trace';
 import type { Columns } from '../../../../trace/trace';
@@ -13,6 +14,7 @@ import { isLine } from '../statements';
 import type { Arrow, Note, SequenceContent, Statement } from '../statements';
 
 const MAX_LOOP_NAME_CHARS = 20;
+const MAX_TOOL_NAME_CHARS = 60;
 
 export function withSpanFacts(content: SequenceContent, columns: Columns, calls: SpanCalls): SequenceContent {
   const { spans, spanOfEvent } = calls.explanation;
@@ -26,7 +28,7 @@ export function withSpanFacts(content: SequenceContent, columns: Columns, calls:
   function annotate(statement: Statement): Statement {
     if (!isLine(statement) || statement.loop !== undefined || statement.events.length === 0) return statement;
     const loop = calls.loopOf(statement.events[0]!);
-    const line = statement.is === 'arrow' ? annotateArrow(statement, loop) : annotateNote(statement);
+    const line = statement.is === 'arrow' ? annotateArrow(withToolName(statement), loop) : annotateNote(statement);
     return loop === undefined ? line : { ...line, loop: loopLabel(loop) };
   }
 
@@ -34,6 +36,17 @@ export function withSpanFacts(content: SequenceContent, columns: Columns, calls:
     const endsFailedSpan = (event: number): boolean =>
       columns.kind[event] === KIND.end && isUnrecovered(spans, spanOfEvent[event]!);
     return note.lane !== 'margin' && note.events.some(endsFailedSpan) ? { ...note, hasFailed: true } : note;
+  }
+
+  /** The messages of a tool's own span are hidden, so its request to the server names it. */
+  function withToolName(arrow: Arrow): Arrow {
+    const call = calls.callOf(arrow.events[0]!);
+    if (call?.request !== sendOf(columns, arrow.events[0]!)) return arrow;
+    let tool = call.span;
+    while (spans.lane[tool] === spans.lane[call.span] && !hasFlag(tool, SPAN_FLAG.tool)) tool = spans.parent[tool]!;
+    if (tool === call.span || spans.lane[tool] !== spans.lane[call.span] || !hasFlag(tool, SPAN_FLAG.duplicate))
+      return arrow;
+    return { ...arrow, paragraphs: [truncatedLine(spanLabel(spans, tool), MAX_TOOL_NAME_CHARS), ...arrow.paragraphs] };
   }
 
   /** The response has the outcome of a call. The request has it if the caller received no response. */
@@ -47,12 +60,17 @@ export function withSpanFacts(content: SequenceContent, columns: Columns, calls:
     const isAnswered = call.response >= 0 && endsWithResponse;
     if (sendOf(columns, arrow.events[0]!) !== (isAnswered ? call.response : call.request)) return arrow;
     const duration = durationRange(spans, loop?.[0] === call ? loop : [call]);
+    if (hasFlag(call.span, SPAN_FLAG.cancelled))
+      return {
+        ...arrow,
+        paragraphs: [...arrow.paragraphs, duration === '' ? 'cancelled' : `cancelled after ${duration}`],
+      };
     if (hasFailed) {
       const outcome = duration === '' ? '✕ failed' : `✕ failed after ${duration}`;
       return {
         ...arrow,
         hasFailed: isUnrecovered(spans, call.span),
-        paragraphs: [...arrow.paragraphs.filter((text) => text !== 'reply'), outcome],
+        paragraphs: [...arrow.paragraphs.filter((text) => text !== 'reply' && text !== '200'), outcome],
       };
     }
     // An inner call of a loop has another duration in each round.

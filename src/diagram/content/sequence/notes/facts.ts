@@ -129,11 +129,13 @@ function eventFacts(sources: FactSources, replaced: ReadonlySet<number>): Fact[]
 
 /** Returns the name and the two nodes of each arrow, for both of its events. A label need not repeat them. */
 function arrowTextsByEvent({ frame, messages }: FactSources): Map<number, string[]> {
-  const { node, nodes } = frame.scene.columns;
+  const { label, labels, node, nodes } = frame.scene.columns;
   const texts = new Map<number, string[]>();
   for (const { events, name } of messages) {
     const ends = events.map((end) => nodes[node[end]!]!.id);
-    const text = [name, ...ends].join(' ');
+    // The short label of an operation stands for its whole name.
+    const wholeName = frame.scene.explanation === undefined ? [] : [labels[label[events[0]!]!]];
+    const text = [name, ...wholeName, ...ends].join(' ');
     for (const event of events) addTo(texts, event, text);
   }
   return texts;

@@ -1,9 +1,9 @@
 /** Finds the lane of a peer that has no span for a call: a lane that exists already, or an inferred lane. */
-import { addressOf, hostOf, textOf } from '../../spans/attributes';
-import { MAX_INSTANCES } from '../../spans/lane-names';
-import { peerOf } from '../../spans/lanes';
-import type { MessageContext } from './message';
-import type { Span } from '../../spans/span';
+import { addressOf, hostOf, textOf } from './attributes';
+import { MAX_INSTANCES } from './lane-names';
+import { peerOf } from './lanes';
+import type { LinkedSpans } from './link-spans';
+import type { Span } from './span';
 
 export interface Peers {
   /** Returns the lane of the peer of a span, or -1 if the span names no peer. */
@@ -16,7 +16,7 @@ const DEFAULT_PORT = /:(?:80|443)$/;
 /** The port, and the suffix of a service's name in the DNS of Kubernetes. */
 const HOST_SUFFIX = /(?:\.[\w-]+\.svc(?:\.cluster\.local)?)?(?::\d+)?$/;
 
-export function createPeers(context: Pick<MessageContext, 'spans' | 'lanes' | 'pairs'>): Peers {
+export function createPeers(context: Pick<LinkedSpans, 'spans' | 'lanes' | 'pairs'>): Peers {
   const { spans, lanes } = context;
   const byAddress = lanesByAddress(context);
   const databases = databaseHosts(spans);
@@ -68,7 +68,7 @@ function lanesByAddress({
   spans,
   lanes,
   pairs,
-}: Pick<MessageContext, 'spans' | 'lanes' | 'pairs'>): ReadonlyMap<string, number> {
+}: Pick<LinkedSpans, 'spans' | 'lanes' | 'pairs'>): ReadonlyMap<string, number> {
   const lane = lanes.of;
   const byAddress = new Map<string, number>();
   for (const [client, serverSpans] of pairs.servers) {
