@@ -1,6 +1,6 @@
 /**
  * The split between the diagram and the side area, with a sash that can be dragged or moved with the arrow keys. In a
- * narrow window, the side area is below the diagram, and has a sash only while a tab is open.
+ * narrow window or with a wide sequence diagram, the side area is below, and has a sash only while a tab is open.
  */
 import { setHidden } from '../ui/part';
 import type { Part } from '../ui/part';
@@ -8,6 +8,7 @@ import { hasColumn } from '../store/steps/lesson';
 import type { SideTabs } from '../store/view/side-tabs';
 import type { Store } from '../store/store';
 import { DEFAULT_VIEW } from '../store/view/view-state';
+import { watchWideSequence } from './side/wide-sequence';
 
 /** Below this width in pixels the side area moves below the diagram. */
 const NARROW_PX = 720;
@@ -33,11 +34,13 @@ export function createSplit(
   sash.setAttribute('aria-valuemax', String(MAX_SHARE * 100));
   element.append(main, sash, side);
   let renderedKey = '';
+  let size = { widthPx: 0, isNarrow: false };
+  const needsWidth = watchWideSequence(store, element, render);
 
   new ResizeObserver(() => {
     // The window's height is used because a banner changes that of the element.
     const minWidthPx = innerHeight <= LOW_WINDOW_PX.maxHeight ? LOW_WINDOW_PX.minWidth : NARROW_PX;
-    if (element.clientWidth > 0) tabs.setNarrow(element.clientWidth < minWidthPx);
+    if (element.clientWidth > 0) size = { widthPx: element.clientWidth, isNarrow: element.clientWidth < minWidthPx };
     render();
   }).observe(element);
   new ResizeObserver(() => sash.setAttribute('aria-valuenow', String(Math.round(shownShare() * 100)))).observe(side);
@@ -93,6 +96,7 @@ export function createSplit(
   }
 
   function render(): void {
+    if (size.widthPx > 0) tabs.setNarrow(size.isNarrow || needsWidth(size.widthPx));
     const { sideOpen, tabOpen, [shareField()]: sideShare } = store.view;
     const narrow = tabs.isNarrow;
     const isTabClosed = narrow && !tabOpen && !hasColumn(store.run);

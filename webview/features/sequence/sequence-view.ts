@@ -16,7 +16,8 @@
  * - `problem`: why there is no source, or ''
  *
  * Events: `sequence-drawn` {ms} after Mermaid's diagram is on screen; `sequence-resized` {widthPx};
- * `sequence-arranged` {excessPx} with the height that the tightest spacing still lacks
+ * `sequence-arranged` {excessPx} with the height that the tightest spacing still lacks; `sequence-overflowed` if the
+ * diagram is wider than the view at its smallest scale
  *
  * The old diagram stays until the new one is ready, and of the sources set meanwhile only the last is drawn. Mermaid
  * runs only for a new source. Other signs complete a copy of its picture.
@@ -114,6 +115,7 @@ export class SequenceView extends LitElement {
     // The sentence of an ending reduces the height after the step.
     if (isResized || this.isEnding) this.requestUpdate();
     this.#stickHeads();
+    if (!isResized) this.#reportOverflow();
   });
 
   constructor() {
@@ -211,6 +213,7 @@ export class SequenceView extends LitElement {
     this.#updateCauseButton();
     this.#showStep();
     if (isNew) this.#stickHeads();
+    if (isNew) this.#reportOverflow();
     const excessPx = this.layout?.excessPx;
     if (excessPx !== undefined && (isNew || changed.has('diagram')))
       this.dispatchEvent(new CustomEvent('sequence-arranged', { detail: { excessPx }, bubbles: true }));
@@ -272,6 +275,13 @@ export class SequenceView extends LitElement {
     const { style, viewBox } = this.#picture.svg;
     style.minWidth = `${MIN_SCALE * viewBox.baseVal.width}px`;
     this.#arrangedSize = String([widthPx, heightPx]);
+  }
+
+  #reportOverflow(): void {
+    const minWidthPx = MIN_SCALE * (this.#picture?.svg.viewBox.baseVal.width ?? 0);
+    const widthPx = this.#scroller?.clientWidth ?? 0;
+    if (widthPx > 0 && minWidthPx > widthPx)
+      this.dispatchEvent(new CustomEvent('sequence-overflowed', { bubbles: true }));
   }
 
   #mount(svg: SVGSVGElement): void {
@@ -338,7 +348,7 @@ export class SequenceView extends LitElement {
   }
 
   /** Scrolls lines into view, by the minimum distance and without scrolling any ancestor. The first has priority. */
-  #reveal(first: Box, last: Box, marginPx = MARGIN_PX): void {
+  #reveal(first: RowBox, last: Box, marginPx = MARGIN_PX): void {
     const [scroller, matrix] = [this.#scroller, this.#picture?.svg.getScreenCTM()];
     if (!scroller || !matrix) return;
     const viewport = scroller.getBoundingClientRect();
@@ -348,7 +358,7 @@ export class SequenceView extends LitElement {
     const end = new DOMPoint(first.right + marginPx, last.bottom + marginPx).matrixTransform(matrix);
     const zoom = zoomOf(scroller);
     scroller.scrollBy(
-      Math.min(start.x - viewport.left, Math.max(0, end.x - viewport.right)) / zoom,
+      horizontalScroll(start.x, end.x, viewport, first.isNote) / zoom,
       Math.min(start.y - viewport.top, Math.max(0, end.y - viewport.bottom)) / zoom,
     );
   }
@@ -430,6 +440,13 @@ user-select: none;
 }
 `,
   ];
+}
+
+/** A message that is wider than the view is centred on its label. A divider across the view causes no scrolling. */
+function horizontalScroll(left: number, right: number, viewport: DOMRect, isNote: boolean): number {
+  const [toLeft, toRight] = [left - viewport.left, right - viewport.right];
+  if (right - left <= viewport.width) return Math.min(toLeft, Math.max(0, toRight));
+  return isNote ? Math.max(toLeft, Math.min(0, toRight)) : (toLeft + toRight) / 2;
 }
 
 if (!customElements.get('fl-sequence-view')) customElements.define('fl-sequence-view', SequenceView);

@@ -28,7 +28,7 @@ import { countsOf, rowsOf } from './view/view-rows';
 import type { RowFacts } from './view/view-rows';
 import { alignedWith, mergedLinesOf, wholeStoryOf } from './view/whole-story';
 import type { WholeRun } from './view/whole-story';
-import { withAuthoredNames } from './authored-names';
+import { serviceNameLines, withAuthoredNames } from './authored-names';
 
 /** Max number of events in one picture. */
 const MAX_SEQUENCE_EVENTS = 2_000;
@@ -108,6 +108,7 @@ function headsOf(frame: TextFrame, content: SequenceContent, run: Scene): Head[]
     const name = run.authoredLines === undefined ? lines.slice(0, 1) : lines;
     const box = run.authoredParticipants?.[node]?.box?.label ?? '';
     const subtitles = box === '' ? lines.slice(name.length) : [truncatedLine(box, MAX_BOX_CHARS)];
-    return { colour, icon, service, name, subtitles, nodes: nodesAt(frame.lanes, lane) };
+    const wrapped = service === undefined ? name : serviceNameLines(name[0]!, heads.length);
+    return { colour, icon, service, name: wrapped, subtitles, nodes: nodesAt(frame.lanes, lane) };
   });
 }

@@ -26,7 +26,7 @@ function split(word: string, maxEm: number, widthEm: Measure): string[] {
   return widthEm(word) <= maxEm ? [word] : fill([...word], maxEm, widthEm, '');
 }
 
-function fill(parts: readonly string[], maxEm: number, widthEm: Measure, separator = ' '): string[] {
+export function fill(parts: readonly string[], maxEm: number, widthEm: Measure, separator = ' '): string[] {
   const lines: string[] = [];
   for (const part of parts) {
     const joined = `${lines.at(-1)}${separator}${part}`;

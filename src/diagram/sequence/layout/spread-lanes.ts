@@ -48,8 +48,9 @@ export function spreadLanes(heads: readonly Head[], rows: readonly Row[], viewPx
   return { count, widthPx: xOf(count), xOf };
 }
 
-export function headWidthPx({ name, subtitles }: Head, { bold, regular }: Fonts): number {
-  const namePx = ICON_PX + ICON_GAP_PX + Math.max(...name.map((line) => bold.widthPx(line)));
+export function headWidthPx({ name, service, subtitles }: Head, { bold, regular }: Fonts): number {
+  const iconPx = service === undefined ? ICON_PX : 0;
+  const namePx = iconPx + ICON_GAP_PX + Math.max(...name.map((line) => bold.widthPx(line)));
   return Math.max(MIN_HEAD_PX, namePx, ...subtitles.map((text) => regular.widthPx(text)));
 }
 
