@@ -65,11 +65,10 @@ async function followPassage(workbench: Workbench, passage: Locator): Promise<vo
   const line = workbench.readFile(NOTES).split('\n').indexOf(BULLET);
   await statusBarItem(workbench.page, `Ln ${line + 1}, Col 1`).waitFor();
   await workbench.execute('cursorEnd');
-  const explanation = ' means that a user always sees the posts that they have written.';
+  const explanation = ' lets a user see a new post.';
   await workbench.execute('type', { text: explanation });
   await passage.getByText(explanation).waitFor({ state: 'attached' });
-  await workbench.execute('cursorMove', { to: 'left', value: explanation.length, select: true });
-  await workbench.execute('deleteLeft');
+  for (let k = 0; k < explanation.length; k++) await workbench.execute('deleteLeft');
   await workbench.execute('workbench.action.files.save');
 }
 
