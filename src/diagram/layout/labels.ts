@@ -76,10 +76,25 @@ const ESSENTIAL_PRIORITY = 7;
 
 /** Average character advance as a fraction of the font size, for proportional fonts. Wide scripts count double. */
 const ADVANCE = 0.55;
+/** Cyrillic has no narrow letters. These advances add to the average, and suffice for DejaVu Sans, a wide font. */
+const CYRILLIC_EXTRA = { letter: 0.08, capital: 0.14, wide: 0.26 };
+const CYRILLIC_LETTERS = /[\u0400-\u04ff]/g;
+const WIDE_CYRILLIC = 'жмфшщыюљњ';
 
 /** Estimated width of a text in pixels. */
 export function textWidthPx(text: string, fontPx: number): number {
-  return displayWidth(text) * fontPx * ADVANCE;
+  return displayWidth(text) * fontPx * ADVANCE + cyrillicExtra(text) * fontPx;
+}
+
+function cyrillicExtra(text: string): number {
+  let extra = 0;
+  for (const letter of text.match(CYRILLIC_LETTERS) ?? []) {
+    const lowercase = letter.toLowerCase();
+    extra += CYRILLIC_EXTRA.letter;
+    if (letter !== lowercase) extra += CYRILLIC_EXTRA.capital;
+    if (WIDE_CYRILLIC.includes(lowercase)) extra += CYRILLIC_EXTRA.wide;
+  }
+  return extra;
 }
 
 /** Returns a test for whether the estimated width of a text is at most `maxPx`. */
