@@ -142,7 +142,7 @@ async function crashLeader(page, frame) {
   await leader.waitFor();
   await frame(view, { seconds: 2 });
   await leader.click();
-  const crash = view.getByRole('menuitem', { name: 'Crash' });
+  const crash = view.getByRole('menuitem', { name: 'Crash', exact: true });
   await crash.hover();
   await frame(view, { seconds: 2, isFirst: true });
   await crash.click();

@@ -13,7 +13,7 @@ import { openSite } from './site';
 import type { Site } from './site';
 
 const LESSON = 'raft-election';
-const RUNNING = ['Crash', 'Disconnect', 'Pause for 500 ms'];
+const RUNNING = ['Crash', 'Crash and restart', 'Disconnect', 'Pause for 500 ms'];
 const VIEWS = [
   { app: 'editor', diagram: 'space-time' },
   { app: 'editor', diagram: 'sequence' },
@@ -228,7 +228,7 @@ describe('in the player', () => {
       ['s2', 'Crash'],
     ] as const) {
       await view.clickOn(text);
-      await page.getByRole('menuitem', { name }).click();
+      await page.getByRole('menuitem', { name, exact: true }).click();
     }
     const opacity = () => page.locator('.p-sentence').evaluate((bar) => getComputedStyle(bar).opacity);
     await expect.poll(opacity).toBe('0.3');

@@ -19,7 +19,7 @@ test('the trade-off is in a fold below the verdict of a crash', async () => {
   await page.keyboard.press('End');
   await page.locator('.rule').waitFor();
   await head.click({ force: true });
-  await page.getByRole('menuitem', { name: 'Crash' }).click();
+  await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
   const bar = page.getByRole('status', { name: 'Outcome' });
   await expect.poll(() => bar.innerText()).toMatch(/^machine-2 crashes after the last response.*\sRemarks$/s);
   const folder = process.env['SCREENSHOTS'];

@@ -10,7 +10,7 @@ import type { Gesture } from '../edit/gesture';
 import { justAfter } from '../edit/moment';
 import { disconnectedGroup } from '../edit/partitions';
 import { powerOffUs } from '../run/fault-events';
-import { suitableDurationUs } from './duration';
+import { shortDowntimeUs, suitableDurationUs } from './duration';
 import type { ChangeSetup } from './setup';
 
 type Entry = MenuEntry<Gesture>;
@@ -51,12 +51,20 @@ function entriesAt(setup: ChangeSetup, trace: Trace, point: Point): Entry[] {
   const reconnect = reconnectEntries(setup, trace, point);
   if (trace.kind[status] === KIND.crash) return [...restartEntries(setup, trace, status, point), ...reconnect];
   const operations = isBlocked(setup, trace, point) ? [] : operationEntries(setup, point);
-  if (reconnect.length > 0) return [...reconnect, ...operations];
+  if (reconnect.length > 0) return [...reconnect, ...crashEntries(trace, point), ...operations];
   return [
-    { label: 'Crash', change: { do: 'crash', ...point } },
+    ...crashEntries(trace, point),
     ...disconnectEntries(trace, point),
     ...(trace.kind[status] === KIND.pause ? [] : [pauseEntry(setup, trace, point)]),
     ...operations,
+  ];
+}
+
+function crashEntries(trace: Trace, { node, atUs }: Point): Entry[] {
+  const restartUs = atUs + shortDowntimeUs(trace, lastEventAt(trace, atUs), node, atUs);
+  return [
+    { label: 'Crash', change: { do: 'crash', node, atUs } },
+    { label: 'Crash and restart', change: { do: 'crash', node, atUs, restartUs } },
   ];
 }
 

@@ -20,6 +20,7 @@ import type { EventDetails, Trace } from '../../../src/trace/trace';
 import { RUN_SEED, catalogueSample, scaled } from '../../sampling';
 import { edited, eventsOf, lessonDraft, traceOf } from './lesson-drafts';
 
+const CRASHES = ['Crash', 'Crash and restart'];
 const menuOf = (draft: Draft, target: ChangeTarget, trace = traceOf(draft)) =>
   changeMenuOf(changeSetupOf(draft.scenario.world), trace, target);
 const labelsOf = (draft: Draft, target: ChangeTarget) => menuOf(draft, target).entries.map(({ label }) => label);
@@ -29,13 +30,13 @@ const select = (draft: Draft, target: ChangeTarget, label: string): Draft =>
 
 test('the entries of a node follow its status', () => {
   const lesson = lessonDraft('raft-election');
-  const running = ['Crash', 'Disconnect', 'Pause for 500 ms'];
+  const running = [...CRASHES, 'Disconnect', 'Pause for 500 ms'];
   expect(menuOf(lesson, at('s4', 208)).title).toBe('s4 at 208 ms');
   expect(labelsOf(lesson, at('s4', 208))).toEqual(running);
   for (const [fault, entries] of [
     ['Crash', ['Restart']],
-    ['Disconnect', ['Reconnect']],
-    ['Pause', ['Crash', 'Disconnect']],
+    ['Disconnect', ['Reconnect', ...CRASHES]],
+    ['Pause', [...CRASHES, 'Disconnect']],
   ] as const) {
     const changed = select(lesson, at('s4', 208), fault);
     const menus = [at('s4', 207), at('s4', 209), at('s1', 209)].map((target) => labelsOf(changed, target));
@@ -43,8 +44,21 @@ test('the entries of a node follow its status', () => {
   }
 });
 
+test.each([1, 11, 31, 99, 101, 109, 109.9])('after Crash and restart at %d ms, the retry reaches the shop', (ms) => {
+  const trace = traceOf(select(lessonDraft('reply-lost'), at('shop', ms), 'Crash and restart'));
+  const timesOf = (kind: number) =>
+    eventsOf(trace, kind)
+      .filter((event) => nodeOf(trace, event) === 'shop')
+      .map((event) => trace.t[event]);
+  expect(timesOf(KIND.crash)).toEqual([ms * 1_000]);
+  expect(timesOf(KIND.deliver)).toEqual([10_000, 110_000]);
+});
+
 test('Reconnect names the other nodes on the same side of the partition', () => {
-  expect(labelsOf(lessonDraft('split-brain'), at('db-1', 6_000))).toEqual(['Reconnect, together with alice']);
+  expect(labelsOf(lessonDraft('split-brain'), at('db-1', 6_000))).toEqual([
+    'Reconnect, together with alice',
+    ...CRASHES,
+  ]);
 });
 
 test('a crashed node offers Restart only until it is powered off', () => {
@@ -60,7 +74,10 @@ test('a client offers no operation while an earlier one waits for an unanswered 
   const disconnected = select(lessonDraft('isolation-lost-update'), at('bob', 5), 'Disconnect');
   // bob's read at 10 ms is lost, and his update at 50 ms needs its result.
   const menus = [49, 50].map((ms) => labelsOf(disconnected, at('bob', ms)));
-  expect(menus).toEqual([['Reconnect', 'read likes'], ['Reconnect']]);
+  expect(menus).toEqual([
+    ['Reconnect', ...CRASHES, 'read likes'],
+    ['Reconnect', ...CRASHES],
+  ]);
   expect(labelsOf(disconnected, at('alice', 50))).toContain('read likes');
   const restarted = edited(disconnected, { do: 'crash', node: 'bob', atUs: 60_000, restartUs: 70_000 });
   expect(labelsOf(restarted, at('bob', 200))).toContain('read likes');
@@ -72,7 +89,7 @@ test.each([
   ['quorum-small', 'alice', ['get dinner', 'put dinner “pasta”']],
   ['reply-lost', 'shop', []],
 ])('in %s, %s offers its reads and self-contained operations', (id, node, operations) => {
-  expect(labelsOf(lessonDraft(id), at(node, 1)).slice(3)).toEqual(operations);
+  expect(labelsOf(lessonDraft(id), at(node, 1)).slice(4)).toEqual(operations);
 });
 
 test('the entries of a message follow its fate, and a delay exceeds the timeout', () => {
@@ -134,8 +151,8 @@ test.each(catalogueSample([...LESSONS.keys()].map((id, index) => ({ id, index })
       const node = nodes[first % nodes.length]!.id;
       const changed = applyEntries(lesson, { node, when: { after: second % trace.length } });
       if (sends.length > 0) applied += applyEntries(lesson, { message: sends[third % sends.length]! }).length;
-      // The first two entries are normally a crash and a partition, so the second menu ends a fault.
-      for (const draft of changed.slice(0, 2))
+      // The first three entries are normally the crashes and a partition, so the second menu ends a fault.
+      for (const draft of changed.slice(0, 3))
         applyEntries(draft, { node, when: { after: traceOf(draft).length - 1 } });
       applied += changed.length;
     }
