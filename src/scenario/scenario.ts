@@ -202,6 +202,8 @@ export interface Scenario {
   readonly story?: Pick<Show, 'without' | 'toScale'>;
   /** The nodes whose lanes come first, from left to right. */
   readonly lanes?: readonly string[];
+  /** Set for a what-if: the faults of its original run, whose order of lanes it keeps. */
+  readonly originalFaults?: WorldSpec['faults'] | undefined;
   /** The icons of single nodes, which replace those of their roles. */
   readonly icons?: Show['icons'];
   /** The rows of the study notes that the scenario covers. */

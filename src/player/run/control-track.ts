@@ -3,11 +3,12 @@ import type { ControlTrack } from '../../base/control';
 import { runToEnd } from '../../base/job';
 import { MODELS } from '../../models/registry';
 import { openDraft } from '../../scenario/edit/draft';
+import { whatIfText } from '../../scenario/edit/what-if';
 import { baselineOf } from '../../why/outcome/baseline';
 import { CANNOT_RUN, draftAt, judgePosition } from '../../why/outcome/position';
 import type { TrackRequest } from '../deck';
 import { MAX_RUN_EVENTS } from './embed-run';
-import { observeOriginal } from './what-if';
+import { observeOriginal, openCached } from './what-if';
 
 export function runTrack({
   scenario,
@@ -17,8 +18,10 @@ export function runTrack({
   positions,
   control,
 }: TrackRequest): ControlTrack {
-  const opened = openDraft(scenario, MODELS);
-  const first = original === scenario ? opened : openDraft(original, MODELS);
+  const base = openCached(scenario);
+  // Each position parses its text, which is faster without the controls.
+  const opened = base.ok ? openDraft(whatIfText(base.draft, 'What-if'), MODELS) : base;
+  const first = openCached(original);
   const { values } = controls[control]!;
   if (!opened.ok || !first.ok) return values.map(() => 'invalid');
   const baseline = baselineOf({ ...observeOriginal(first.draft), writtenKind });

@@ -30,6 +30,10 @@ const STEPS_PER_SLICE = 100;
 /** Each position of a drag is compared with the same original run. */
 let latestOriginal: { readonly text: string; readonly run: ObservedRun } | undefined;
 
+/** Each position of a drag starts from the same two texts: the original, and the what-if below the controls. */
+const MAX_CACHED_DRAFTS = 2;
+const drafts = new Map<string, ReturnType<typeof openDraft>>();
+
 export function runWhatIf({
   scenario,
   original = scenario,
@@ -40,8 +44,8 @@ export function runWhatIf({
   isPreview,
 }: WhatIfRequest): WhatIfResponse {
   try {
-    const opened = openDraft(scenario, MODELS);
-    const first = original === scenario ? opened : openDraft(original, MODELS);
+    const opened = openCached(scenario);
+    const first = openCached(original);
     if (!opened.ok) return { refusal: opened.message };
     if (!first.ok) return { refusal: first.message };
     const before = { ...observeOriginal(first.draft), writtenKind };
@@ -51,7 +55,8 @@ export function runWhatIf({
     const changed = extendedTo(edited.draft, gestureUs(gesture));
     const longer = runToEnd(continuedMilestones(changed.scenario));
     const draft = setsUntil(gesture) ? changed : withEffect(changed, longer, before.longer);
-    const after = runWithinBudget({ ...draft.scenario, ...(panels && { panels }) });
+    const originalFaults = before.scenario.world.faults;
+    const after = runWithinBudget({ ...draft.scenario, originalFaults, ...(panels && { panels }) });
     const { world } = after;
     if (world.over?.reason === 'error') return { refusal: 'the model does not support this change' };
     // As in the editor, the events of the lesson's notes stay in the story.
@@ -79,6 +84,14 @@ export function runWhatIf({
     if (error instanceof PageError) return { refusal: error.message };
     throw error;
   }
+}
+
+export function openCached(text: string): ReturnType<typeof openDraft> {
+  const opened = drafts.get(text) ?? openDraft(text, MODELS);
+  drafts.delete(text);
+  drafts.set(text, opened);
+  if (drafts.size > MAX_CACHED_DRAFTS) drafts.delete(drafts.keys().next().value!);
+  return opened;
 }
 
 export function observeOriginal(draft: Draft): ObservedRun {

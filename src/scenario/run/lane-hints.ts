@@ -1,11 +1,14 @@
 /** The order and the icons of a scenario's lanes, as display hints for the header of its trace. */
+import { deepEqual } from '../../base/plain';
 import type { Show } from '../../kernel/api/show';
+import type { FaultSpec } from '../../kernel/api/spec';
+import type { Cut } from '../../kernel/event';
 import type { Scenario } from '../scenario';
 import { defaultLanesOf } from './lane-order';
 
 export function laneHintsOf(scenario: Scenario, declaredClients: Show['clients']): Show {
   const { world, lanes: firstLanes } = scenario;
-  const lanes = defaultLanesOf(world, declaredClients);
+  const lanes = defaultLanesOf({ ...world, faults: orderingFaults(scenario) }, declaredClients);
   const roleIcons = world.nodes.flatMap(({ id, role }) => {
     const { icon } = world.model.roles[role]!;
     return icon === undefined ? [] : [[id, icon] as const];
@@ -16,4 +19,14 @@ export function laneHintsOf(scenario: Scenario, declaredClients: Show['clients']
     ...(firstLanes && { firstLanes }),
     ...(Object.keys(icons).length > 0 && { icons }),
   };
+}
+
+/** A node that the reader has disconnected keeps its lane, where the reader will click again to reconnect it. */
+function orderingFaults({ world: { faults, nodes }, originalFaults }: Scenario): readonly FaultSpec[] {
+  if (originalFaults === undefined) return faults;
+  const isOriginal = (cut: Cut): boolean =>
+    originalFaults.some((fault) => fault.kind === 'partition' && deepEqual(fault.cut, cut));
+  const isolatesNode = (cut: Cut): boolean =>
+    'groups' in cut && cut.groups.some(({ length }) => length === nodes.length - 1);
+  return faults.filter((fault) => fault.kind !== 'partition' || !isolatesNode(fault.cut) || isOriginal(fault.cut));
 }

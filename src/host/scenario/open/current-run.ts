@@ -46,7 +46,8 @@ export function runTargetOf(
   ];
   if (changes.length === 0) return { scenario, parse, trialSeed };
   const world = { ...scenario.world, seed: trialSeed ?? scenario.world.seed };
-  return { scenario: { ...scenario, world }, parse, trialSeed, change: changes.join('; ') };
+  const originalFaults = parse.written.scenario?.world.faults;
+  return { scenario: { ...scenario, world, originalFaults }, parse, trialSeed, change: changes.join('; ') };
 }
 
 /** Removes the written sentences from a changed run. That needs the list of remedies, which activation must not load. */

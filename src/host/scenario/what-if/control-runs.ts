@@ -73,7 +73,7 @@ export function createControlRuns(base: ControlBase, cancellation: Cancellation)
       const { scenario, result, events, bar } = await cachedPosition(positions);
       if (scenario === undefined || result === 'invalid' || events > MAX_PREVIEW_EVENTS) return undefined;
       const preview = [describeSteps(steps), movedText(controls, positions)].filter(Boolean).join('; ') || 'no change';
-      const changed = asChangedRun(scenario, preview);
+      const changed = asChangedRun({ ...scenario, originalFaults: original.scenario?.world.faults }, preview);
       const { readOnly, bundled, scenarioId } = original.info;
       const info = { readOnly, bundled, scenarioId, isWhatIf: true, preview, previewBar: bar } as const;
       const finished = await runLive(changed, info, cancellation, (run) => (run.scenario = changed));

@@ -94,7 +94,8 @@ export async function runEditedFailure(
   original: LiveRun,
 ): Promise<LiveRun> {
   const notes = original.scenario?.notes ?? [];
-  const described = asChangedRun({ ...scenario, expect: [], notes }, describeSteps(steps));
+  const originalFaults = original.scenario?.world.faults;
+  const described = asChangedRun({ ...scenario, expect: [], notes, originalFaults }, describeSteps(steps));
   const writability = { readOnly: false, bundled: false, isFailingRun: true, isWhatIf: true } as const;
   const { run } = (await runLive(described, writability, NEVER, () => {}))!;
   run.scenario = described;
