@@ -3,6 +3,7 @@ import { followFragment } from './address';
 import { menuRequestAt, openMenu, openStepMenu } from './what-if/change-menu';
 import type { Player } from './player';
 import { otherView } from '../../src/base/diagram-view';
+import { createDragDetector } from '../ui/drag/drag-click';
 import { shortcutKey } from '../ui/keyboard/shortcut-key';
 
 const SWIPE_PX = 48;
@@ -84,6 +85,7 @@ export function listenToPointer(player: Player, root: HTMLElement): void {
   });
   // Safari does not say whether a click is a tap.
   let isTouch = false;
+  const endsDrag = createDragDetector(root);
   root.addEventListener('pointerdown', ({ pointerType }) => (isTouch = pointerType === 'touch'));
   root.addEventListener('pointermove', (mouse) => {
     const stage = (mouse.target as Element).closest<HTMLElement>('.p-stage');
@@ -97,6 +99,7 @@ export function listenToPointer(player: Player, root: HTMLElement): void {
       click.preventDefault();
       return followFragment(player, link.getAttribute('href')!);
     }
+    if (endsDrag(click)) return;
     const menu = menuRequestAt(player, click, isTouch);
     if (menu !== undefined) return openMenu(player, menu);
     const stage = target.closest('.p-stage');

@@ -78,7 +78,7 @@ export function createComponents(services: Services, { requestRender, requestSid
     glossary,
     requestRender,
     createPanels: (side, element) => createPanels(side, element, () => false, requestRender),
-    createSequence: (side) => createSequence(side, transport, changes.offers, requestRender),
+    createSequence: (side) => createSequence(side, transport, changes.offers, requestRender, scope),
   });
   const mainDiagram = createDiagramSwitch(
     { scope, store, clocks, causal, find, skew, glossary, laneActions, changes, frames },
@@ -88,7 +88,17 @@ export function createComponents(services: Services, { requestRender, requestSid
   const announcer = createAnnouncer(store);
   const banners = createBanners(store, transport, causal);
   const side = createSideArea(services, requestSideRender);
-  const stage = createStage({ store, transport, diagram, pair, find, causal, offers: changes.offers, requestRender });
+  const stage = createStage({
+    scope,
+    store,
+    transport,
+    diagram,
+    pair,
+    find,
+    causal,
+    offers: changes.offers,
+    requestRender,
+  });
   const sizeButton = createSizeButton(scope, transport);
   const toolbar = createToolbar(services, [stage.tools, sizeButton.element]);
   const findBar = createFindBar(scope, store, find);

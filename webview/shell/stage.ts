@@ -15,6 +15,7 @@ import type { Transport } from '../store/host/transport';
 import { focusDiagram } from '../ui/keyboard/focus-diagram';
 import { icon } from '../ui/icon';
 import type { Part } from '../ui/part';
+import type { ViewScope } from '../ui/view-scope';
 import { createPanels } from '../features/panels/panels';
 import { createSequence } from '../features/sequence/sequence';
 import { foldLabel } from '../../src/diagram/content/labels/fold-labels';
@@ -26,6 +27,7 @@ import { eventRef, isTimed } from '../store/run/event-labels';
 import type { UnavailableCommands } from '../store/host/offers';
 
 interface StageOptions {
+  readonly scope: ViewScope;
   readonly store: Store;
   readonly transport: Transport;
   readonly diagram: Diagram;
@@ -37,6 +39,7 @@ interface StageOptions {
 }
 
 export function createStage({
+  scope,
   store,
   transport,
   diagram,
@@ -53,7 +56,7 @@ export function createStage({
   const tools = document.createElement('div');
   tools.className = 'tools';
 
-  const sequence = createSequence(store, transport, offers, requestRender);
+  const sequence = createSequence(store, transport, offers, requestRender, scope);
   const panels = createPanels(store, element, needsDiagram, requestRender);
   const sentence = createSentenceBar(store);
   let source: EventsSource | undefined;

@@ -22,7 +22,7 @@ export function unzoomedRect(element: Element): DOMRect {
 /** Returns the position of the pointer relative to the top left corner of an element. */
 export function pointIn(
   element: Element,
-  { clientX, clientY }: MouseEvent,
+  { clientX, clientY }: Pick<MouseEvent, 'clientX' | 'clientY'>,
 ): { readonly x: number; readonly y: number } {
   const { left, top } = element.getBoundingClientRect();
   const zoom = zoomOf(element);

@@ -1,12 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { yOf, yOfTime } from '../../../src/diagram/layout/axis';
-import {
-  arrivalDragLabel,
-  snappedTimeAt,
-  operationDragLabel,
-  spanDragLabel,
-} from '../../../webview/diagram/drag/drag-plan';
+import { arrivalDragLabel, snappedTimeAt, operationDragLabel, spanDragLabel } from '../../../webview/ui/drag/drag-plan';
 import { LOST_REPLY, traceOfSteps } from '../../trace/traces';
 import { record } from './recording';
 import { scaled } from '../../sampling';

@@ -5,11 +5,7 @@ import { laneIndexOf, nodeAt, nodesAt } from '../../../src/diagram/structure/lan
 import { KIND } from '../../../src/trace/trace';
 import type { Run } from '../../store/store';
 import { eventsOfMark } from '../../../src/diagram/hit';
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
+import type { Point } from '../../ui/drag/drag-overlay';
 
 export interface DragViewport {
   frame(): Frame | undefined;

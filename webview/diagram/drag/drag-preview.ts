@@ -1,4 +1,4 @@
-/** Computes the edit that a drag would make, and shows its outline and label in an overlay on the diagram. */
+/** Computes the edit that a drag would make, with its outline and label in the space-time diagram. */
 import type { Frame } from '../../../src/diagram/frame/frame';
 import { truncatedLine } from '../../../src/base/wording/text';
 import { yOf } from '../../../src/diagram/layout/axis';
@@ -7,38 +7,12 @@ import { laneX } from '../../../src/diagram/layout/lanes';
 import { markX } from '../../../src/diagram/frame/mark-positions';
 import type { Drag } from '../../../src/rpc/drag';
 import { KIND } from '../../../src/trace/trace';
-import type { Run } from '../../store/store';
+import { moveOutline } from '../../ui/drag/drag-overlay';
+import type { DragPreview, DragState } from '../../ui/drag/drag-overlay';
 import { laneUnder, nearestLane, nodesBetween, toViewport } from './drag-geometry';
-import type { DragViewport, Point } from './drag-geometry';
-import { arrivalDragLabel, operationDragLabel, snappedTimeAt, spanDragLabel } from './drag-plan';
+import type { DragViewport } from './drag-geometry';
+import { arrivalDragLabel, operationDragLabel, snappedTimeAt, spanDragLabel } from '../../ui/drag/drag-plan';
 
-/** The state of a drag. Points are in viewport coordinates. */
-export interface DragState {
-  readonly run: Run;
-  /** The dragged event; undefined when the drag spans a pause or a partition. */
-  readonly event: number | undefined;
-  readonly start: Point;
-  current: Point;
-  /** Earliest time to which the event can move; undefined until the host responds. */
-  earliestUs: number | undefined;
-}
-
-export interface DragPreview {
-  /** The edit to make if the drag ends now; undefined if nothing would change. */
-  readonly edit: Drag | undefined;
-  /** SVG path data in viewport coordinates. */
-  readonly outline: string;
-  readonly label: string;
-  readonly labelAt: Point;
-}
-
-export interface DragOverlay {
-  show(): void;
-  hide(): void;
-  draw(preview: DragPreview): void;
-}
-
-const SVG = 'http://www.w3.org/2000/svg';
 const MAX_NAME_CHARS = 40;
 
 /** Returns undefined if a span does not start and end on a lane. */
@@ -71,7 +45,7 @@ function previewMove(
       atUs === originalUs || earliestUs === undefined
         ? undefined
         : { what: isDelivery ? 'arrive' : 'operation', event, atUs },
-    outline: `M${start.x} ${start.y}L${end.x} ${end.y}M${end.x - 5} ${end.y}a5 5 0 1 0 10 0a5 5 0 1 0 -10 0z`,
+    outline: moveOutline(start, end),
     label: isDelivery ? subject + arrivalDragLabel(atUs, originalUs, minUs) : operationDragLabel(atUs, originalUs),
     labelAt: { x: end.x + 12, y: end.y + 4 },
   };
@@ -102,37 +76,5 @@ function previewSpan(
     outline: `M${topLeft.x} ${topLeft.y}H${bottomRight.x}V${bottomRight.y}H${topLeft.x}z`,
     label: spanDragLabel(names, atUs, untilUs),
     labelAt: { x: Math.max(8, topLeft.x + 4), y: Math.max(24, topLeft.y - 6) },
-  };
-}
-
-/** Appends a hidden SVG overlay that covers `view`. */
-export function createDragOverlay(view: HTMLElement): DragOverlay {
-  const svg = document.createElementNS(SVG, 'svg');
-  svg.setAttribute('class', 'drag-sheet');
-  svg.setAttribute('aria-hidden', 'true');
-  svg.style.display = 'none';
-  const path = svg.appendChild(document.createElementNS(SVG, 'path'));
-  const text = svg.appendChild(document.createElementNS(SVG, 'text'));
-  view.parentElement!.append(svg);
-  return {
-    show() {
-      svg.style.display = '';
-    },
-    hide() {
-      svg.style.display = 'none';
-    },
-    draw({ outline, label, labelAt }) {
-      path.setAttribute('d', outline);
-      if (text.textContent !== label) text.textContent = label;
-      // Keep the label inside the viewport.
-      const labelPx = text.getComputedTextLength();
-      text.setAttribute('x', String(Math.max(4, Math.min(labelAt.x, view.clientWidth - labelPx - 8))));
-      text.setAttribute('y', String(labelAt.y));
-      const { offsetLeft, offsetTop, clientWidth, clientHeight } = view;
-      svg.setAttribute(
-        'style',
-        `left:${offsetLeft}px;top:${offsetTop}px;width:${clientWidth}px;height:${clientHeight}px`,
-      );
-    },
   };
 }

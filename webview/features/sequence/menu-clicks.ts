@@ -7,6 +7,7 @@ import type { Store } from '../../store/store';
 import { attachArrowButtons } from '../../ui/change-menu/arrow-buttons';
 import { hasNoModifier } from '../../ui/change-menu/change-menu';
 import type { MenuRequest } from '../../ui/change-menu/change-menu';
+import { createDragDetector } from '../../ui/drag/drag-click';
 import { emit } from '../../ui/emit';
 import type { SequenceView } from './sequence-view';
 
@@ -22,6 +23,7 @@ interface Options {
 const BELOW_NAME_PX = 16;
 
 export function listenToMenuClicks(view: SequenceView, { store, transport, offers, isCurrent }: Options): void {
+  const endsDrag = createDragDetector(view);
   attachArrowButtons(view, {
     store,
     offers,
@@ -35,7 +37,7 @@ export function listenToMenuClicks(view: SequenceView, { store, transport, offer
 
   function open(click: MouseEvent): void {
     const request = requestAt(click);
-    if (request === undefined) return;
+    if (request === undefined || endsDrag(click)) return;
     click.stopPropagation();
     emit(view, 'open-change-menu', request);
   }

@@ -428,6 +428,12 @@ display: none;
 .scroller {
 scrollbar-gutter: stable;
 }
+:host(.on-draggable) .scroller > svg {
+cursor: grab;
+}
+:host(.dragging) {
+cursor: grabbing;
+}
 :host(.on-lifeline) .scroller > svg {
 cursor: cell;
 }

@@ -19,6 +19,9 @@ import { currentHighlight, showsResult } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
 import { emit } from '../../ui/emit';
+import { listenToDrags } from '../../ui/drag/drag-change';
+import type { ViewScope } from '../../ui/view-scope';
+import { sequenceSurface } from './drag-surface';
 import { listenToMenuClicks } from './menu-clicks';
 import './sequence-view';
 import type { SequenceView } from './sequence-view';
@@ -61,6 +64,7 @@ export function createSequence(
   transport: Transport,
   offers: UnavailableCommands,
   onChange: () => void,
+  scope: ViewScope,
 ): SequenceController {
   let loaded: Loaded | undefined;
   let problem = '';
@@ -119,7 +123,14 @@ export function createSequence(
 
   function connectMenu(view: Element | undefined): void {
     const isCurrent = (): boolean => loaded?.run === store.run;
-    if (view !== undefined) listenToMenuClicks(view as SequenceView, { store, transport, offers, isCurrent });
+    if (view === undefined) return;
+    listenToDrags(scope, view as SequenceView, {
+      store,
+      surface: sequenceSurface(view as SequenceView, isCurrent),
+      limit: (run, event) => transport.request('dragLimit', { run, event }),
+      commit: (run, drag) => transport.send({ type: 'drag', run, drag }),
+    });
+    listenToMenuClicks(view as SequenceView, { store, transport, offers, isCurrent });
   }
 
   function onScreen(): { readonly from: number; readonly to: number } {

@@ -16,8 +16,12 @@ const MIN_STEP_US = 1;
  * drag can reach far.
  */
 export function snappedTimeAt(axis: Axis, y: number): number {
-  const us = extrapolatedTimeAt(axis, y);
-  const precisionUs = Math.abs(extrapolatedTimeAt(axis, y + SNAP_PX) - extrapolatedTimeAt(axis, y - SNAP_PX)) / 2;
+  return snappedTime((each) => extrapolatedTimeAt(axis, each), y);
+}
+
+export function snappedTime(timeOf: (y: number) => number, y: number): number {
+  const us = timeOf(y);
+  const precisionUs = Math.abs(timeOf(y + SNAP_PX) - timeOf(y - SNAP_PX)) / 2;
   const step = niceStep(Math.max(MIN_STEP_US, precisionUs));
   return Math.max(0, Math.round(us / step) * step);
 }

@@ -1,5 +1,5 @@
 /**
- * Pointer handling for editing a scenario by dragging on its diagram.
+ * Pointer handling for editing a scenario by dragging on either diagram.
  *
  * Dragging a delivery or the invocation of a client operation moves it in time. With Alt held, or after the command
  * for it, a drag along one lane adds a pause and a drag across lanes adds a partition. Releasing the pointer makes the
@@ -8,14 +8,24 @@
  */
 import type { Drag, DragLimit } from '../../../src/rpc/drag';
 import type { Run, Store } from '../../store/store';
-import { draggableEventAt, laneUnder } from './drag-geometry';
-import type { DragViewport } from './drag-geometry';
-import { createDragOverlay, previewDrag } from './drag-preview';
-import type { DragState } from './drag-preview';
-import { pointIn } from '../../ui/css-zoom';
-import type { ViewScope } from '../../ui/view-scope';
+import { createDragOverlay } from './drag-overlay';
+import type { DragPreview, DragState, Point } from './drag-overlay';
+import { DRAG_THRESHOLD_PX } from './drag-click';
+import { pointIn } from '../css-zoom';
+import type { ViewScope } from '../view-scope';
 
-export interface DragTargets extends DragViewport {
+/** The geometry of one diagram. Points are relative to its element. */
+export interface DragSurface {
+  isDrawn(run: Run): boolean;
+  /** Returns the event that a drag would move. Among several, it prefers the `selected` one. */
+  eventAt(run: Run, point: Point, selected?: number): number | undefined;
+  /** Whether a pause or a partition can start at a point. */
+  startsSpan(point: Point): boolean;
+  preview(drag: DragState): DragPreview | undefined;
+}
+
+export interface DragTargets {
+  readonly surface: DragSurface;
   readonly store: Store;
   limit(run: number, event: number): Promise<DragLimit>;
   commit(run: number, drag: Drag): void;
@@ -26,8 +36,6 @@ export interface DragController {
   arm(): void;
 }
 
-const DRAG_THRESHOLD_PX = 5;
-
 interface ActiveDrag extends DragState {
   readonly pointerId: number;
   /** True once the pointer has moved past the threshold. */
@@ -37,7 +45,7 @@ interface ActiveDrag extends DragState {
 }
 
 export function listenToDrags(scope: ViewScope, view: HTMLElement, targets: DragTargets): DragController {
-  const { store } = targets;
+  const { store, surface } = targets;
   const overlay = createDragOverlay(view);
   let armed = false;
   let active: ActiveDrag | undefined;
@@ -59,8 +67,8 @@ export function listenToDrags(scope: ViewScope, view: HTMLElement, targets: Drag
     if (run === undefined || !isEditable(run)) return;
     const point = pointIn(view, event);
     const isSpan = armed || event.altKey;
-    const dragged = isSpan ? undefined : draggableEventAt(targets, run, point, store.step);
-    if (isSpan ? laneUnder(targets, point) < 0 : dragged === undefined) return;
+    const dragged = isSpan ? undefined : surface.eventAt(run, point, store.step);
+    if (isSpan ? !surface.startsSpan(point) : dragged === undefined) return;
     active = {
       run,
       event: dragged,
@@ -115,10 +123,7 @@ export function listenToDrags(scope: ViewScope, view: HTMLElement, targets: Drag
   function updateCursor(event: PointerEvent): void {
     const { run } = store;
     const canDrag = event.buttons === 0 && run !== undefined && isEditable(run);
-    view.classList.toggle(
-      'on-draggable',
-      canDrag && draggableEventAt(targets, run, pointIn(view, event)) !== undefined,
-    );
+    view.classList.toggle('on-draggable', canDrag && surface.eventAt(run, pointIn(view, event)) !== undefined);
   }
 
   function start(drag: ActiveDrag): void {
@@ -144,9 +149,8 @@ export function listenToDrags(scope: ViewScope, view: HTMLElement, targets: Drag
   }
 
   function updatePreview(): void {
-    const frame = targets.frame();
-    if (active === undefined || frame === undefined || frame.scene !== active.run) return stop();
-    const preview = previewDrag(targets, frame, active);
+    if (active === undefined || !surface.isDrawn(active.run)) return stop();
+    const preview = surface.preview(active);
     if (preview === undefined) return;
     active.edit = preview.edit;
     overlay.draw(preview);
@@ -191,6 +195,6 @@ export function listenToDrags(scope: ViewScope, view: HTMLElement, targets: Drag
   }
 }
 
-function isEditable(run: Run): boolean {
-  return run.info.kind === 'scenario' && run.info.comparison === undefined && run.seenBy === undefined;
+function isEditable({ info, seenBy }: Run): boolean {
+  return info.kind === 'scenario' && info.comparison === undefined && info.isPaired !== true && seenBy === undefined;
 }
