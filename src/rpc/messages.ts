@@ -544,6 +544,8 @@ export interface WhatIfState {
   /** Describes its steps. Empty if it has none. */
   readonly words: string;
   readonly canRedo: boolean;
+  /** *Reset* is `offered` for several steps. After it is `done`, *Undo* restores them. */
+  readonly reset?: 'offered' | 'done' | undefined;
   /**
    * Where *Keep* writes by default: into the `file` or into a `variant`, with the other as the second choice. The file
    * cannot take the what-if of a `copy`, or a what-if after a `conflict` with an edit of the file.
@@ -552,7 +554,16 @@ export interface WhatIfState {
 }
 
 /** `endExperiment` undoes the last step only if that is an experiment of the lesson. */
-export type WhatIfAction = 'undo' | 'endExperiment' | 'redo' | 'keep' | 'keepInFile' | 'keepAsVariant' | 'compare';
+export type WhatIfAction =
+  | 'undo'
+  | 'endExperiment'
+  | 'redo'
+  | 'reset'
+  | 'dismissReset'
+  | 'keep'
+  | 'keepInFile'
+  | 'keepAsVariant'
+  | 'compare';
 
 export interface ViewSettings {
   readonly timeDirection: TimeDirection;

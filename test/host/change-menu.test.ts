@@ -73,6 +73,19 @@ test('after a fault, turning a switch on and off are two undo steps', async () =
   }
 });
 
+test('Undo passes a Reset like any other step, until its line is closed', async () => {
+  const { send, words } = await open('raft-election');
+  const reset: ViewMessage = { type: 'whatIf', what: 'reset' };
+  await send(crash('s1', 10), crash('s2', 20), reset, crash('s3', 30));
+  for (const expected of ['s3 crashes at 30 ms', '', 's1 crashes at 10 ms; s2 crashes at 20 ms']) {
+    expect(words()).toBe(expected);
+    await send(UNDO);
+  }
+  await send(reset);
+  await send({ type: 'whatIf', what: 'dismissReset' }, UNDO);
+  expect(words()).toBe('');
+});
+
 test('More… names the node and the time of its menu', async () => {
   const { send, received, window } = await open('raft-election');
   await send(crash('s5', 10));

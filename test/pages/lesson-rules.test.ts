@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import type { SequenceView } from '../../webview/features/sequence/sequence-view';
 import { sharedBrowser } from '../browser';
 import { lessonWindow } from '../host/lesson-window';
 import { connectView } from './connected-view';
@@ -65,7 +66,7 @@ function screenOf(page: Page) {
     const all = (selector: string) =>
       [...document.querySelectorAll<HTMLInputElement>(selector)].filter((each) => each.checkVisibility());
     const texts = (selector: string) => all(selector).map(({ textContent }) => textContent.replace(/\s+/g, ' ').trim());
-    const banner = texts('.banner.change .text, .p-what-if h1')
+    const banner = texts('.banner.change:not(.reset) .text, .p-what-if h1')
       .join()
       .replace(/^What-if: |\.$/g, '');
     const [step, steps] = document
@@ -138,7 +139,7 @@ test('a change by hand keeps the rule and the controls, and Undo restores a what
   await act(editor, keys('Escape'), crashed);
   for (const [leave, restore] of [
     [keys('Escape'), keys('Control+z')],
-    [click('Back to the lesson'), click('Restore the what-if')],
+    [click('Back to the lesson'), click('Undo')],
   ] as const) {
     await act(player, leave, { banner: '', step: 1 });
     await act(player, restore, crashed);
@@ -187,4 +188,107 @@ test('a slider follows its fault when an earlier fault is added', async () => {
   const slide: Action = () => page.getByRole('slider', { name: 'node-1 is paused for' }).fill('1');
   const { controls } = await act(page, slide, { banner: `${banner}; node-1 is paused for 2 s` });
   expect(controls[0]).toMatch(/^2 s\. (?!Cannot run)/);
+});
+
+test('the shop restarts before the retry, the key applies too, and Reset is one undo step', async () => {
+  const { editor, player, inBoth } = await openBoth('reply-lost');
+  const original = await inBoth(keys('End'), { rule: SHOWN, controls: [SHOWN, false] });
+  await inBoth(keys('Home', ...arrows(3)), { step: 4 });
+  // The reply is lost at 35 ms, and the retry arrives at 110 ms.
+  const restart = 'the shop crashes at 36 ms, and restarts 5 ms later';
+  for (const page of [editor, player]) {
+    await act(page, change(/^shop at/, 'Crash and restart'), { banner: restart });
+    expect(await page.getByRole('button', { name: 'Reset' }).count()).toBe(0);
+  }
+  await inBoth(keys('End'), { verdict: like(/twice/), rule: original.rule });
+  const both = await inBoth(toggle, { banner: `${restart}; Idempotency key on`, rule: original.rule });
+  expect(await player.locator('.p-stage').textContent()).toMatch(/crashed\s*5.ms/);
+  expect(await player.locator('.column-figure text', { hasText: 'alice pays 10' }).count()).toBe(1);
+  for (const undo of [click('Undo'), keys('Control+z')]) {
+    await inBoth(click('Reset'), original);
+    await inBoth(undo, both);
+  }
+});
+
+test('Disconnect moves no lane, and the node can then crash', async () => {
+  const { editor, player, inBoth } = await openBoth('raft-election');
+  await inBoth(keys('End'), { rule: SHOWN });
+  await inBoth(change(/^s4 at/, 'Disconnect'), { banner: SHOWN });
+  for (const page of [editor, player]) {
+    const heads = page.locator('.heads, .p-heads').getByText(/^s\d$/).filter({ visible: true });
+    const order = await heads.evaluateAll((all) =>
+      all.sort((a, b) => a.getBoundingClientRect().x - b.getBoundingClientRect().x).map((head) => head.textContent),
+    );
+    expect(order).toEqual(['s1', 's2', 's3', 's4', 's5']);
+  }
+  await inBoth(change(/^s4 at/, 'Crash'), { banner: like(/; s4 crashes/) });
+});
+
+test('a control that moves while a change is computed drops neither', async () => {
+  const page = await openPlayer('reply-lost');
+  await act(page, keys('End', 'Shift+C', 'End', 'Enter'), { menu: expect.arrayContaining(['Crash']) });
+  const clickBoth: Action = () =>
+    page.evaluate(() => {
+      for (const selector of ['.change-menu button', '.is-switch input'])
+        document.querySelector<HTMLElement>(selector)!.click();
+    });
+  const { controls } = await act(page, clickBoth, { banner: like(/^the shop crashes .*; Idempotency key on$/) });
+  expect(controls[1]).toBe(true);
+});
+
+test('a control that cannot run says why, returns to its position, and keeps the change', async () => {
+  const page = await openPlayer('reply-lost');
+  await keys('End')(page);
+  const crashed = await act(page, change(/^shop at/, 'Crash'), { banner: SHOWN });
+  await page.evaluate(() => {
+    Worker.prototype.postMessage = function refuse(this: Worker) {
+      this.dispatchEvent(new MessageEvent('message', { data: { refusal: 'the run is too long' } }));
+    };
+  });
+  await act(page, toggle, crashed);
+  expect(await page.getByRole('alert').innerText()).toBe('This what-if cannot run: the run is too long.');
+});
+
+test('on a phone, a changed run gets the height that its rule and its task leave', async () => {
+  const page = await openPlayer('raft-election', { width: 390, height: 750 });
+  const boxOf = async (selector: string) => (await page.locator(selector).boundingBox())!;
+  await act(page, keys('End'), { rule: SHOWN });
+  const before = await boxOf('.p-side');
+  await act(page, change(/^s4 at/, 'Crash'), { banner: SHOWN, rule: SHOWN });
+  const [side, task] = [await boxOf('.p-side'), await boxOf('.experiments')];
+  expect(side.height).toBeLessThan(before.height - 50);
+  expect(task.y + task.height).toBeLessThanOrEqual(side.y + side.height);
+  const [stage, crash] = [await boxOf('.p-stage'), await boxOf('.p-stage > svg >> text="crashed"')];
+  expect([crash.y > stage.y, crash.y + crash.height <= stage.y + stage.height]).toEqual([true, true]);
+  await act(page, click('Undo'), { banner: '' });
+  expect(await boxOf('.p-side')).toEqual(before);
+});
+
+test('a drag in the sequence diagram moves an operation, and opens no menu', async () => {
+  const page = await newPage(LAPTOP);
+  await connectView(page, site, (await lessonWindow('isolation-write-skew', 'ch7')).window);
+  await page.locator('.introduction').waitFor();
+  await act(page, keys('End', 'i'), { rule: SHOWN });
+  await page.locator('.seq-head').first().waitFor();
+  const { x, first, last } = await page.locator('fl-sequence-view').evaluate((view: SequenceView) => {
+    view.shadowRoot!.querySelector('.scroller')!.scrollTop = 0;
+    const { diagram, boxes, lanes } = view.layout!;
+    const ben = diagram.heads.findIndex(({ name }) => name[0] === 'ben');
+    const request = boxes[diagram.rows.findIndex((row) => row.is === 'arrow' && row.from === ben)]!;
+    const tail = view.toClient(lanes.xOf(ben), (request.top + request.bottom) / 2);
+    return { x: tail.x, first: tail.y, last: view.toClient(0, boxes.at(-1)!.bottom).y };
+  });
+  const drag = async (): Promise<void> => {
+    await page.mouse.move(x, first);
+    await page.mouse.down();
+    await page.mouse.move(x, last, { steps: 4 });
+  };
+  await drag();
+  await page.keyboard.press('Escape');
+  await act(page, () => page.mouse.up(), { banner: '', menu: [] });
+  await drag();
+  const [, ms] = /^begins at (\d+).ms, .* later$/.exec((await page.locator('.drag-sheet').textContent())!)!;
+  await act(page, () => page.mouse.up(), { banner: like(new RegExp(`ben read at ${ms}ms`)), verdict: SHOWN, menu: [] });
+  // ben now reads after anna's commit.
+  await expect.poll(() => page.locator('fl-sequence-view').getByText('ben = at home').count()).toBe(0);
 });

@@ -11,7 +11,7 @@ import { announcementTemplate } from './side/announcement';
 import { LEGEND_TITLE, indexLink, legendTemplate, summaryTemplate } from './chapter/chapter-pages';
 import { editionLink } from './chapter/site-edition';
 import { notesLabel } from './slider-marks';
-import { outcomeTemplate } from './what-if/offers';
+import { outcomeTemplate, resetButton } from './what-if/offers';
 import { pairTemplate } from './stage/pair';
 import type { Dialog, Player } from './player';
 import type { PlayerProgress } from './chapter/progress';
@@ -90,12 +90,12 @@ function notesTemplate({ bylines = [] }: Page): TemplateResult | typeof nothing 
 function headerTemplate(player: Player, progress: PlayerProgress, page: Page): TemplateResult {
   const { whatIf, pageIndex, deck } = player;
   if (whatIf !== undefined)
-    return html`<header class="p-head p-what-if ${player.isControlled ? 'p-controlled' : ''} ${player.isChangedByHand ? 'p-by-hand' : ''}">
+    return html`<header class="p-head p-what-if ${player.isControlled ? 'p-controlled' : ''} ${player.isChangedByHand || player.canReset ? 'p-several' : ''}">
       <hgroup>
         ${page.lesson === undefined ? nothing : html`<p><b>${page.lesson.name}</b></p>`}
         <h1 class=${!player.isControlled && whatIf.title.length > LONG_TITLE_CHARS ? 'p-long' : ''}>${whatIf.title}</h1>
       </hgroup>
-      ${switches(player)}<button aria-label="Undo" @click=${() => player.undo()}>Undo</button>
+      ${switches(player)}${resetButton(player)}<button aria-label="Undo" @click=${() => player.undo()}>Undo</button>
     </header>`;
   if (player.comparedSide !== undefined)
     return html`<header class="p-head p-pair-head">

@@ -250,9 +250,14 @@ export class Player {
     return !this.#steps.every(isControlled);
   }
 
-  /** Whether *Undo* restores changes by hand that the reader has left. */
+  /** Whether *Undo* restores a what-if that one click would not. */
   get canRestore(): boolean {
-    return hasOwnChanges(this.#restorable.at(-1) ?? []);
+    const steps = this.#restorable.at(-1) ?? [];
+    return steps.length > 1 || hasOwnChanges(steps);
+  }
+
+  get canReset(): boolean {
+    return this.#steps.length > 1;
   }
 
   /** The cell of the summary with whose run the what-if began. */
@@ -477,6 +482,11 @@ export class Player {
     this.#actions.add(() => this.#undoStep());
   }
 
+  /** Removes all changes, as one undo step. */
+  reset(): void {
+    this.#actions.add(() => this.whatIf && this.#resetSteps());
+  }
+
   /** A button ends only its own experiment. */
   endExperiment(): void {
     this.#actions.add(() => this.whatIf?.replaced && this.#undoStep());
@@ -568,6 +578,13 @@ export class Player {
     const { exit, originalStep } = this;
     this.#setSteps([]);
     this.#returnTo(exit, originalStep);
+  }
+
+  /** After the run of a cell, the lesson's question can be open, and its ending would skip it. */
+  #resetSteps(): void {
+    if (this.openQuestionOf(this.page) !== undefined) return this.leaveWhatIf();
+    this.#storeWhatIf();
+    this.#showEnding([]);
   }
 
   #returnTo(exit: Exit, step: number): void {

@@ -8,6 +8,7 @@ import { END_KEY } from '../../../src/trace/stops';
 import { columnParts } from '../../ui/lesson/column';
 import type { ColumnParts } from '../../ui/lesson/column';
 import { layOutColumn } from '../../ui/column-layout/place';
+import type { ColumnContent } from '../../ui/column-layout/place';
 import { stepThroughButton } from '../chapter/added-pages';
 import { stepMenuLink } from '../what-if/change-menu';
 import { chapterNoteTemplate } from './chapter-note';
@@ -16,6 +17,7 @@ import { taskDock } from '../what-if/experiments';
 import { figuresTemplate } from './figures';
 import { attemptTemplate, overviewOffer, restoreDock } from '../what-if/offers';
 import type { Player } from '../player';
+import { fitSideHeight } from './side-height';
 import { noteTemplate, omissionsTemplate, passageTemplate, stepText } from './step-text';
 import type { PlayerStop } from './step-text';
 
@@ -49,14 +51,15 @@ export function layOutSide(root: HTMLElement, player: Player): void {
   // Outside the lessons, the first step has `about`.
   const isIntroduction = ({ step, texts }: PlayerStop): boolean =>
     page.lesson === undefined ? step === 0 : texts.some(({ kind }) => kind === 'introduction');
-  layOutColumn(column, {
+  const content: ColumnContent = {
     // A control changes the run and its number of steps, but must stay under the pointer.
     key: `${page.id} ${isEnding ? '' : `${stop.step} ${stop.key} ${player.isControlled || whatIf?.title}`}`,
     inputs: [player.isControlled ? page.run : open],
     texts: () => ({ introductions: textsOf(isIntroduction), steps: textsOf((each) => !isIntroduction(each)) }),
     isIntroduction: isIntroduction(stop),
     isWhatIf: whatIf !== undefined,
-  });
+  };
+  fitSideHeight(column, player, () => layOutColumn(column, content));
 }
 
 function screenOf({ asked, texts }: PlayerStop): 'step' | 'question' | 'ending' {

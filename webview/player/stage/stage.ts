@@ -198,8 +198,11 @@ function reveal(stage: HTMLElement, open: ScaledRun, step: number): void {
   const centre = (to - from + open.lanePx) * scale <= stage.clientWidth ? (from + to) / 2 : xs[0]!;
   const [markerTop, markerBottom] = [(y - MARKER_PX / 2) * scale, (y + MARKER_PX / 2) * scale];
   const isInView = markerTop >= stage.scrollTop && markerBottom <= stage.scrollTop + roomPx;
+  const aheadY = Math.max(futureY, y + MARKER_PX) + AHEAD_PX;
+  // A changed run is drawn whole, and the label of a lasting fault can be at its bottom.
+  const showsBottom = open.run.whatIf?.verdict !== undefined && (open.heightPx - y) * scale < roomPx / 2;
   const target = {
-    top: Math.min(markerTop, (Math.max(futureY, y + MARKER_PX) + AHEAD_PX) * scale - roomPx),
+    top: Math.min(markerTop, (showsBottom ? open.heightPx : aheadY) * scale - roomPx),
     left: centre * scale - stage.clientWidth / 2,
   };
   const moving = motions.get(stage);

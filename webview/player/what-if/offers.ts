@@ -6,6 +6,7 @@ import { lookOfSentence } from '../../../src/diagram/content/result/sentence';
 import type { WhatIfBase } from '../../../src/player/deck';
 import type { OpenRun } from '../../../src/player/run/open-run';
 import type { ResultBar } from '../../../src/trace/compare/stated-outcome';
+import { CHANGES_REMOVED, RESET_TITLE } from '../../ui/change-menu/reset';
 import { runLink } from '../../ui/lesson/question';
 import { withMarkedPhrase } from '../../ui/text/marked-phrase';
 import type { Player } from '../player';
@@ -25,10 +26,14 @@ export function overviewOffer(player: Player, { run: { panels }, point = Infinit
   return html`<button class="p-link" @click=${() => player.showDialog({ is: 'overview' })}>Overview</button>`;
 }
 
+export function resetButton(player: Player): View {
+  return player.canReset ? html`<button title=${RESET_TITLE} @click=${() => player.reset()}>Reset</button>` : nothing;
+}
+
 /** A touch screen has no Ctrl+Z. */
 export function restoreDock(player: Player): View {
   if (!player.canRestore) return nothing;
-  return html`<div class="task-dock">${runLink('Restore the what-if', () => player.undo())}</div>`;
+  return html`<div class="task-dock">${CHANGES_REMOVED} ${runLink('Undo', () => player.undo())}</div>`;
 }
 
 export function attemptTemplate({ refusal }: Player): View {

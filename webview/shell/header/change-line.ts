@@ -11,9 +11,11 @@ import { shownVerdict } from '../../store/run/shown-verdict';
 import { messageAt } from '../../store/steps/step-position';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
+import { CHANGES_REMOVED, RESET_TITLE } from '../../ui/change-menu/reset';
 import { icon } from '../../ui/icon';
 import { setHidden } from '../../ui/part';
 import type { Part } from '../../ui/part';
+import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 import { shortcutLabel } from '../../ui/keyboard/shortcut-key';
 
 export interface ChangeLine extends Part {
@@ -58,11 +60,12 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
     show(state) {
       if (state.words !== '' && state.words !== whatIf.words) store.announce(describeWhatIf(state.words));
       if (state.words === '' && whatIf.words !== '') ghost = undefined;
+      if (state.reset === 'done' && whatIf.reset !== 'done') store.announce(CHANGES_REMOVED);
       whatIf = state;
       onChange();
     },
     refuse: (reason) => store.refuse(`Not changed: ${truncatedLine(reason, 300)}`),
-    can: (command) => (command === 'undo' ? whatIf.words !== '' : whatIf.canRedo),
+    can: (command) => (command === 'undo' ? whatIf.words !== '' || isReset() : whatIf.canRedo),
     run: send,
     requestEdit(what) {
       const { run, step } = store;
@@ -78,22 +81,28 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
     },
     toggleGhost,
     dismiss() {
+      if (isReset()) {
+        send('dismissReset');
+        return true;
+      }
       if (whatIf.words !== '' || store.run?.previous === undefined) return false;
       close();
       return true;
     },
     render() {
       syncGhost();
-      setHidden(
-        element,
-        shownWords() === '' && (ghost === undefined || ghost.first < 0 || store.run?.info.isWhatIf === true),
-      );
+      const hasTextEdit = ghost !== undefined && ghost.first >= 0 && store.run?.info.isWhatIf !== true;
+      setHidden(element, shownWords() === '' && !hasTextEdit && !isReset());
       render(element.hidden ? nothing : template(), element);
     },
   };
 
   function isOneLine(): boolean {
-    return shownWords() !== '' && whatIf.target !== 'conflict';
+    return isReset() || (shownWords() !== '' && whatIf.target !== 'conflict');
+  }
+
+  function isReset(): boolean {
+    return whatIf.reset === 'done' && shownWords() === '';
   }
 
   function shownWords(): string {
@@ -138,15 +147,33 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
   }
 
   function template(): TemplateResult {
+    if (isReset()) return resetTemplate();
     const words = shownWords();
     const edit = `${words === '' ? 'The text was edited' : describeWhatIf(words)}.`;
     return html`<div class="banner change">
       ${icon('edit')}<span class="text"><span title=${edit}><bdi>${edit}</bdi></span>${isOneLine() ? nothing : outcomeTemplate()}</span>
       <span class="buttons">
         <vscode-button appearance="icon" aria-label="Mark the differences" title="Mark the differences (B)" aria-pressed=${store.view.differences} @click=${toggleGhost}>${icon('diff')}</vscode-button>
-        ${words === '' ? html`<vscode-button appearance="icon" aria-label="Close this line" title="Close this line (Escape)" @click=${close}>${icon('close')}</vscode-button>` : whatIfButtons()}
+        ${words === '' ? closeButton(close) : whatIfButtons()}
       </span>
     </div>`;
+  }
+
+  function resetTemplate(): TemplateResult {
+    return html`<div class="banner change reset">
+      ${icon('discard')}<span class="text"><span>${CHANGES_REMOVED}</span></span>
+      <span class="buttons">${undoButton()}${closeButton(() => send('dismissReset'))}</span>
+    </div>`;
+  }
+
+  function undoButton(): TemplateResult {
+    return button('Undo', `Undo the last change (${shortcutLabel('Ctrl+Z')})`, () => send('undo'));
+  }
+
+  /** The button disappears, which would drop the focus. */
+  function reset(): void {
+    focusDiagram();
+    send('reset');
   }
 
   function outcomeTemplate(): TemplateResult {
@@ -158,7 +185,7 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
 
   function whatIfButtons(): TemplateResult {
     return html`${button('Compare', 'Show this run beside the original run', () => send('compare'))}
-      ${button('Undo', `Undo the last change (${shortcutLabel('Ctrl+Z')})`, () => send('undo'))}${keepButtons()}`;
+      ${whatIf.reset === 'offered' ? button('Reset', RESET_TITLE, reset) : nothing}${undoButton()}${keepButtons()}`;
   }
 
   /** The first button is the default, which Ctrl+S also selects. */
@@ -197,6 +224,10 @@ export function createChangeLine(store: Store, transport: Transport, onChange: (
 function button(label: string, title: string, onClick: () => void): TemplateResult {
   return html`<vscode-button appearance="secondary" title=${title} aria-label=${label} @click=${onClick}
     ><span class="label" data-short=${SHORT_LABELS[label] ?? label}><span>${label}</span></span></vscode-button>`;
+}
+
+function closeButton(onClick: () => void): TemplateResult {
+  return html`<vscode-button appearance="icon" aria-label="Close this line" title="Close this line (Escape)" @click=${onClick}>${icon('close')}</vscode-button>`;
 }
 
 function outcomeOf({ first, outcome }: Ghost): string {

@@ -185,8 +185,9 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
     sendWhatIf: whatIf.reportTo,
     async onWhatIf(view, action) {
       if (view.viewType !== SCENARIO_EDITOR) return;
-      if (action === 'undo' || action === 'redo' || action === 'endExperiment')
+      if (action === 'undo' || action === 'redo' || action === 'endExperiment' || action === 'reset')
         return queue.add(view, () => whatIf[action](view));
+      if (action === 'dismissReset') return whatIf.dismissReset(view);
       // *Keep* and *Compare* apply to the suspended changes.
       if (isSuspended(view)) whatIf.undo(view);
       if (action === 'compare') await whatIf.compareWithBefore(view);

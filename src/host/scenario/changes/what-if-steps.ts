@@ -14,7 +14,7 @@ import type { ScenarioStore } from '../open/scenario-store';
 import { storePreviousText } from '../../documents/previous-texts';
 import { editedFailures } from '../what-if/edited-failures';
 import type { EditedFailure } from '../what-if/edited-failures';
-import { changesRun, describeSteps } from '../what-if/what-if';
+import { changesRun, describeSteps, isSuspension } from '../what-if/what-if';
 import type { WhatIfStep } from '../what-if/what-if';
 import type { NextStep } from '../what-if/what-if-edits';
 import type { ShownWhatIf } from './view-controls';
@@ -32,6 +32,9 @@ export interface WhatIfSteps {
   /** Undoes the last step if it is an experiment, so that a double click on its button undoes nothing else. */
   endExperiment(view: View): void;
   redo(view: View): void;
+  /** Removes all steps, as one undo step. */
+  reset(view: View): void;
+  dismissReset(view: View): void;
   /** Removes all steps, and restores the what-if that they have replaced. */
   end(view: View): void;
   /** Sends the state to a newly opened view, now and whenever it changes. */
@@ -42,6 +45,13 @@ export interface WhatIfSteps {
   compareWithStep(view: View, draft: Draft, gesture: Gesture): Promise<string | undefined>;
 }
 
+/** A what-if that *Reset* has removed. */
+interface ResetWhatIf {
+  readonly steps: readonly WhatIfStep[];
+  /** The edited failing run, if the steps did not change the document's run. */
+  readonly failure: LiveRun | undefined;
+}
+
 export function createWhatIfSteps(store: ScenarioStore, onError: (error: unknown) => void): WhatIfSteps {
   /** The edited failing run that Redo shows after each failing run. */
   const undoneFailures = new WeakMap<LiveRun, LiveRun>();
@@ -49,6 +59,7 @@ export function createWhatIfSteps(store: ScenarioStore, onError: (error: unknown
   const reported = new WeakMap<View, string>();
   /** The views in which *Keep* edits the file, as of their last finished what-if. */
   const editsFile = new WeakSet<View>();
+  const resets = new WeakMap<View, ResetWhatIf[]>();
 
   return {
     of: stepsOf,
@@ -59,6 +70,8 @@ export function createWhatIfSteps(store: ScenarioStore, onError: (error: unknown
     undo,
     endExperiment: (view) => stepsOf(view).at(-1)?.experiment && undo(view),
     redo,
+    reset,
+    dismissReset,
     end,
     reportTo,
     compareWithBefore,
@@ -160,7 +173,32 @@ export function createWhatIfSteps(store: ScenarioStore, onError: (error: unknown
       pin(view, failure.previous);
     } else if (steps.length > 0) {
       scenario?.setWhatIf(afterUndo(steps), [steps.at(-1)!, ...scenario.undone]);
+    } else if (resetStateOf(view) === 'done') {
+      const removed = resets.get(view)!.pop()!;
+      if (removed.failure === undefined) scenario?.setWhatIf(removed.steps);
+      else pin(view, removed.failure);
     }
+  }
+
+  function reset(view: View): void {
+    const [failure, steps] = [failureOf(view), stepsOf(view)];
+    if (steps.length === 0) return;
+    resets.set(view, [...(resets.get(view) ?? []), { steps, failure: failure && view.feed.run }]);
+    if (failure === undefined) store.find(view.uri)?.setWhatIf([]);
+    else pin(view, failure.original);
+  }
+
+  function dismissReset(view: View): void {
+    resets.delete(view);
+    report(view);
+  }
+
+  /** After an edit of the text, *Undo* applies to that edit. */
+  function resetStateOf(view: View): WhatIfState['reset'] {
+    const steps = stepsOf(view);
+    if (steps.length > 0) return steps.filter((step) => !isSuspension(step)).length > 1 ? 'offered' : undefined;
+    const base = resets.get(view)?.at(-1)?.steps[0]!.base;
+    return base !== undefined && base === (failingText(view) ?? store.find(view.uri)?.currentText) ? 'done' : undefined;
   }
 
   function redo(view: View): void {
@@ -171,6 +209,7 @@ export function createWhatIfSteps(store: ScenarioStore, onError: (error: unknown
   }
 
   function end(view: View): void {
+    resets.delete(view);
     if (failingText(view) === undefined) store.find(view.uri)?.setWhatIf(stepsOf(view)[0]?.replaced ?? []);
     else pin(view, failureOf(view)?.original);
   }
@@ -193,7 +232,7 @@ export function createWhatIfSteps(store: ScenarioStore, onError: (error: unknown
   }
 
   function report(view: View): void {
-    const state = stateOf(view);
+    const state = { ...stateOf(view), reset: resetStateOf(view) };
     if (reported.get(view) === JSON.stringify(state)) return;
     reported.set(view, JSON.stringify(state));
     view.send({ type: 'whatIf', state });
