@@ -7,7 +7,11 @@ import { root } from './shell.mjs';
 /** Matches the layers whose output is hashed. Keep in sync with .oxlintrc.json. */
 const HASHED_LAYERS = /^src\/(base|kernel|trace|models|scenario|formats)\//;
 /** Cheap prefilter: only files that match are parsed. */
-const PREFILTER = /\benum\b|export\s*(type\s*)?\*|[^/]\*\*/;
+const PREFILTER = /\benum\b|export\s*(type\s*)?\*|[^/]\*\*|addEventListener/;
+/** Matches the code of a view. The listeners of the excluded files belong to the page, or are removed explicitly. */
+const VIEW_CODE =
+  /^webview\/(?!player\/|preview\/|shell\/page\/|store\/after-frame|ui\/motion|ui\/change-menu\/change-menu)/;
+const GLOBAL_LISTENER = /^((window|document|document\.\w+)\.)?addEventListener$/;
 
 /** Returns one `path:line: message` string per finding in the given folders. */
 export function syntaxFindings(folders) {
@@ -22,7 +26,7 @@ export function syntaxFindings(folders) {
 function findingsIn(path) {
   const text = readFileSync(join(root, path), 'utf8');
   if (!PREFILTER.test(text)) return [];
-  const file = ts.createSourceFile(path, text, ts.ScriptTarget.Latest);
+  const file = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
   const findings = [];
   const visit = (node) => {
     const message = checkNode(node, path);
@@ -34,11 +38,18 @@ function findingsIn(path) {
   return findings;
 }
 
+function isUnscopedListener(node) {
+  if (!ts.isCallExpression(node) || !GLOBAL_LISTENER.test(node.expression.getText())) return false;
+  return !/\b(signal|once)\b/.test(node.arguments[2]?.getText() ?? '');
+}
+
 function checkNode(node, path) {
   if (ts.isEnumDeclaration(node))
     return 'Use a union of string literals instead of an enum; it emits no code and is readable in logs.';
   if (ts.isExportDeclaration(node) && !(node.exportClause && ts.isNamedExports(node.exportClause)))
     return 'No barrel files: import from the module that defines the name.';
+  if (VIEW_CODE.test(path) && isUnscopedListener(node))
+    return 'This listener outlives its view. Use scope.onInput, or pass scope.signal.';
   const isPower =
     node.kind === ts.SyntaxKind.AsteriskAsteriskToken || node.kind === ts.SyntaxKind.AsteriskAsteriskEqualsToken;
   return isPower && HASHED_LAYERS.test(path)

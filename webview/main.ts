@@ -1,15 +1,11 @@
 /** Entry point of the webview. */
 import './webview.css';
-import { startApp } from './shell/app';
+import { startPage } from './shell/page/page';
+import type { PageStart } from './shell/page/page';
 import { defineControls } from './controls';
-import type { PageStart } from './store/host/transport';
-import { createViewScope } from './ui/view-scope';
 
 /** Defined by the page's inline script. Ends its buffering. */
 declare function takePageStart(): PageStart;
 
 defineControls();
-startApp(
-  createViewScope(document.getElementById('app') ?? document.body, new AbortController().signal),
-  takePageStart(),
-);
+startPage(document.getElementById('app') ?? document.body, takePageStart());

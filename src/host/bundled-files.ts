@@ -22,6 +22,20 @@ export function isBundled(uri: Uri): boolean {
   return uri.scheme === BUNDLED_SCHEME;
 }
 
+/** Returns the URI of the placeholder file on which a course tab is open. `number` starts at 1. */
+export function courseAddress(number: number): Uri {
+  return bundledUri(number === 1 ? 'Lessons' : `Lessons ${number}`);
+}
+
+export function isCourseAddress(uri: Uri): boolean {
+  return isBundled(uri) && /^\/Lessons(?: \d+)?$/.test(uri.path);
+}
+
+/** *Reopen Editor With* and *Save As* use this text. */
+const COURSE_TEXT = `# This file is a placeholder for the tab that shows Faultline's lessons.
+# For the text of a lesson, run "Faultline: Open Source to the Side" or "Faultline: Edit a Copy" in its diagram.
+`;
+
 /** `paths` resolves to all bundled files, relative to `media`. */
 export function registerBundledFiles(extensionUri: Uri, paths: () => Promise<readonly string[]>): Disposable {
   const changes = new EventEmitter<FileChangeEvent[]>();
@@ -31,6 +45,7 @@ export function registerBundledFiles(extensionUri: Uri, paths: () => Promise<rea
   const index = memoizeLoad<void, FolderIndex>(() => paths().then(folderIndex));
 
   const read = async (uri: Uri): Promise<Uint8Array> => {
+    if (isCourseAddress(uri)) return new TextEncoder().encode(COURSE_TEXT);
     // Only indexed files are read, which prevents path traversal.
     const entry = entryAt(await index(), uri.path);
     if (entry === undefined) throw FileSystemError.FileNotFound(uri);
@@ -42,7 +57,7 @@ export function registerBundledFiles(extensionUri: Uri, paths: () => Promise<rea
     onDidChangeFile: changes.event,
     watch: () => new Disposable(() => {}),
     async stat(uri): Promise<FileStat> {
-      const entry = entryAt(await index(), uri.path);
+      const entry = isCourseAddress(uri) ? 'file' : entryAt(await index(), uri.path);
       if (entry === undefined) throw FileSystemError.FileNotFound(uri);
       if (entry === 'folder') return { type: FileType.Directory, ctime: 0, mtime: 0, size: 0 };
       return { type: FileType.File, ctime: 0, mtime: 0, size: (await read(uri)).byteLength };

@@ -794,6 +794,8 @@ export type ViewMessage =
   | { readonly type: 'fieldCommandDeclined'; readonly command: FieldCommand }
   /** Open the scenario that follows this one. */
   | { readonly type: 'openNext' }
+  /** The reader rests at the ending, so the page has time to draw the next lesson off screen. */
+  | { readonly type: 'prepareNext' }
   | { readonly type: 'openFolder' }
   /** Hide the parts of the window around the editor. A low editor also needs the space of the panel. */
   | { readonly type: 'enlargeEditor'; readonly isLow: boolean }

@@ -1,20 +1,13 @@
-/**
- * Moves every bundled control in a real VS Code. The pointer holds a slider while the page moves it by
- * one position in each frame, because Playwright cannot send 60 moves a second. FAULTLINE_BENCH_ONLY is a pattern for the
- * ids of the scenarios.
- */
-import type { Frame, JSHandle, Locator } from 'playwright-core';
+/** Moves every bundled control in both diagrams. FAULTLINE_BENCH_ONLY is a pattern for the ids of the scenarios. */
+import type { Frame } from 'playwright-core';
 import { CONTROLLED } from '../controlled-scenarios';
 import { startTestServer } from '../vscode/workbench/server';
 import { openWorkbench } from '../vscode/workbench/workbench';
 import type { Workbench } from '../vscode/workbench/workbench';
 import type { Figure } from './figure';
+import { DIAGRAMS, redrawsPerSecond, switchMs, waitForControls } from './control-moves';
 
 const ONLY = new RegExp(process.env['FAULTLINE_BENCH_ONLY'] ?? '');
-const DRAG_MS = 1_500;
-
-/** A function in the page that returns the number of the drawn run. */
-type RunReader = JSHandle<() => string | undefined>;
 
 export async function bench(): Promise<Figure[]> {
   const server = await startTestServer();
@@ -26,8 +19,10 @@ export async function bench(): Promise<Figure[]> {
     return [
       ...figures,
       ninthDecile(figures, 'tracks', 1),
-      ninthDecile(figures, 'drag', -1),
-      ninthDecile(figures, 'switch', 1),
+      ...Object.keys(DIAGRAMS).flatMap((diagram) => [
+        ninthDecile(figures, `drag, ${diagram}`, -1),
+        ninthDecile(figures, `switch, ${diagram}`, 1),
+      ]),
     ].flat();
   } finally {
     await workbench.close();
@@ -44,18 +39,19 @@ async function measureScenario(workbench: Workbench, id: string, path: string): 
   await workbench.execute('faultline.last');
   await view.locator('.value-control').first().waitFor();
   const figures: Figure[] = [{ name: `tracks: ${id}`, value: await tracksMs(view), unit: 'ms' }];
-  const reader = await createRunReader(view);
-  for (const control of await view.locator('.value-control').all()) {
-    const [input, name] = [control.locator('input'), `${id}, ${await control.locator('label').innerText()}`];
-    if ((await input.getAttribute('role')) === 'switch')
-      figures.push({ name: `switch: ${name}`, value: await switchMs(input, reader), unit: 'ms' });
-    else {
-      await input.hover();
-      await workbench.page.mouse.down();
-      figures.push({ name: `drag: ${name}`, ...(await redrawsPerSecond(input, reader)), unit: 'redraws/s' });
-      await workbench.page.mouse.up();
+  for (const [diagram, command] of Object.entries(DIAGRAMS)) {
+    await workbench.execute(command);
+    if (diagram === 'sequence') await view.locator('fl-sequence-view svg').first().waitFor();
+    for (const control of await view.locator('.value-control').all()) {
+      const [input, name] = [
+        control.locator('input'),
+        `${diagram}: ${id}, ${await control.locator('label').innerText()}`,
+      ];
+      if ((await input.getAttribute('role')) === 'switch')
+        figures.push({ name: `switch, ${name}`, value: await switchMs(input), unit: 'ms' });
+      else figures.push({ name: `drag, ${name}`, ...(await redrawsPerSecond(input)), unit: 'redraws/s' });
+      await waitForControls(view);
     }
-    await view.locator('.side:not(.previewing) .scenario-controls:not(:has([aria-busy=true]))').waitFor();
   }
   return figures;
 }
@@ -65,51 +61,6 @@ async function tracksMs(view: Frame): Promise<number> {
   await view.locator('.scenario-controls:not(:has([aria-busy=true]))').waitFor();
   return view.evaluate(() =>
     Math.max(0, ...performance.getEntriesByName('faultline-track').map(({ duration }) => duration)),
-  );
-}
-
-/** The diagram is not redrawn while panels replace it. */
-function createRunReader(view: Frame): Promise<RunReader> {
-  return view.evaluateHandle(() => () => {
-    const panels = document.querySelector<HTMLElement>('.panels.alone:not([hidden])');
-    return (panels ?? document.querySelector<HTMLElement>('.diagram .view')!).dataset['run'];
-  });
-}
-
-function switchMs(input: Locator, reader: RunReader): Promise<number> {
-  return input.evaluate(async (element: HTMLElement, drawnRun: () => string | undefined) => {
-    const [startMs, run] = [performance.now(), drawnRun()];
-    element.click();
-    while (drawnRun() === run) {
-      if (performance.now() - startMs > 30_000) throw new Error('the switch has not changed the run');
-      await new Promise(requestAnimationFrame);
-    }
-    return performance.now() - startMs;
-  }, reader);
-}
-
-/**
- * Moves back and forth from the pointer's position, and counts the frames that show another run than the frame before.
- * The time includes loading the runs. The note has the frame rate, which is the upper limit.
- */
-function redrawsPerSecond(input: Locator, reader: RunReader): Promise<Pick<Figure, 'value' | 'note'>> {
-  return input.evaluate(
-    async (slider: HTMLInputElement, { minMs, drawnRun }) => {
-      const [startMs, max] = [performance.now(), Number(slider.max)];
-      const start = slider.valueAsNumber;
-      let [frames, redraws] = [0, 0];
-      while (frames < max || performance.now() - startMs < minMs) {
-        const run = drawnRun();
-        frames++;
-        slider.valueAsNumber = max - Math.abs(((start + frames) % (2 * max)) - max);
-        slider.dispatchEvent(new Event('input'));
-        await new Promise(requestAnimationFrame);
-        if (drawnRun() !== run) redraws++;
-      }
-      const seconds = (performance.now() - startMs) / 1000;
-      return { value: redraws / seconds, note: `${Math.round(frames / seconds)} frames/s` };
-    },
-    { minMs: DRAG_MS, drawnRun: reader },
   );
 }
 

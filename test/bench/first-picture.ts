@@ -13,15 +13,17 @@ export interface PictureTime {
   readonly blankFrames: number;
 }
 
-/** Clicks the target, and returns the time until another webview shows a picture or the empty editor's word. */
-export async function timeToPicture(target: Locator): Promise<PictureTime> {
+/** Clicks the target or presses `key`, and returns the time until another view shows a picture or the empty editor's word. */
+export async function timeToPicture(target: Locator, key?: string): Promise<PictureTime> {
   const page = target.page();
-  await target.hover();
+  await (key === undefined ? target.hover() : target.click());
   await page.waitForTimeout(SETTLE_MS);
   const watcher = await page.evaluateHandle(watchFirstPicture);
   const clickedAt = Date.now();
-  await page.mouse.down();
-  await page.mouse.up();
+  if (key === undefined) {
+    await page.mouse.down();
+    await page.mouse.up();
+  } else await page.keyboard.press(key);
   const shownAt = await watcher.evaluate((watching) => watching.shownAt);
   return { ms: shownAt - clickedAt, blankFrames: await watcher.evaluate((watching) => watching.blankFrames()) };
 }
@@ -37,20 +39,22 @@ function watchFirstPicture(): { readonly shownAt: Promise<number>; blankFrames()
       .flatMap(
         (outer) => outer.contentDocument?.querySelector<HTMLIFrameElement>('#active-frame')?.contentDocument ?? [],
       );
-  const before = webviews();
+  // A course tab replaces the root within its page.
+  const roots = (): Element[] => webviews().flatMap((each) => each.querySelector('#app') ?? each.body ?? []);
+  const before = roots();
   let blankFrames = 0;
   return { shownAt: waitForPicture(), blankFrames: () => blankFrames };
 
   async function waitForPicture(): Promise<number> {
     while (Date.now() < deadline) {
       await nextFrame();
-      const view = webviews().find((each) => !before.includes(each));
+      const view = roots().find((each) => !before.includes(each));
       if (!view?.querySelector('#empty-editor, .diagram path.mark, .panels.main svg')) {
-        if (!webviews().some((each) => before.includes(each))) blankFrames++;
+        if (!roots().some((each) => before.includes(each))) blankFrames++;
         continue;
       }
       const shownAt = Date.now();
-      if (view.querySelector('#empty-editor') === null) await checkStep(view);
+      if (view.querySelector('#empty-editor') === null) await checkStep(view.ownerDocument);
       return shownAt;
     }
     throw new Error('No picture was shown within two minutes');

@@ -26,7 +26,8 @@ export async function measureHiddenTabs(workbench: Workbench): Promise<Figure> {
 async function openTab(workbench: Workbench, id: string): Promise<void> {
   await workbench.execute('faultline.openItem', id);
   await workbench.webview('.diagram svg path, .panels svg');
-  await workbench.execute('workbench.action.keepEditor');
+  // The next lesson would replace a course tab that is not pinned.
+  await workbench.execute('workbench.action.pinEditor');
 }
 
 async function memoryOf(page: Page): Promise<{ readonly residentMb: number; readonly heapMb: number }> {

@@ -24,7 +24,7 @@ async function open(id: string) {
     words: () => received.findLast((message) => message.type === 'whatIf')?.state.words,
     /** Sends all messages before the host has handled the first. */
     send: (...messages: ViewMessage[]) =>
-      lesson.settled(Promise.all(messages.map(async (message) => page.send(message)))),
+      lesson.settled(messages.forEach((message) => lesson.window.tabs.tabs[0]!.panel!.received.fire(message))),
     async request<K extends keyof Requests>(method: K, args: Requests[K]['args']): Promise<Requests[K]['result']> {
       await lesson.send({ type: 'request', id: -1, method, args } as ViewMessage);
       return received.filter((message) => message.type === 'response').findLast(({ id }) => id === -1)!

@@ -144,7 +144,7 @@ test.each([
   setEdition(window, edition);
   window.query = query;
   await settled(window, window.execute('faultline.openScenario'));
-  expect(activeTab(window).input.uri.path).toContain(path);
+  expect(activeTab(window).file.path).toContain(path);
 });
 
 test('an open summary follows the edition, and is restored with its own chapter', async () => {

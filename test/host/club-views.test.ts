@@ -155,7 +155,7 @@ test('a started chapter offers Continue, and its last scenario leads to the summ
   expect([rules[0]!.name, rules.at(-1)!.name]).toEqual(['Lost reply', 'Safety and liveness']);
   expect(rules.find(({ id }) => id === 'reply-lost')!.rule).toContain('A retry is safe only if');
   await clickInSummary(window, { type: 'next' });
-  expect(activeTab(window).input.uri.path).toContain('later-reader-sees-less');
+  expect(activeTab(window).file.path).toContain('later-reader-sees-less');
 });
 
 test.each([
@@ -165,7 +165,7 @@ test.each([
   const window = openWindow({});
   window.query = id;
   await settled(window, window.execute('faultline.openScenario'));
-  expect(activeTab(window).input.uri.path).toContain(`/${id}.`);
+  expect(activeTab(window).file.path).toContain(`/${id}.`);
   expect(pageOf(window).commands.includes('predict')).toBe(isVisit);
 });
 
@@ -187,7 +187,7 @@ test('the summary has the notes of its chapter as text, also if git ignores them
   const { notes } = await openSummary(window, '9.');
   expect(notes).toMatchObject([{ name: 'Quorum', html: expect.stringMatching(/Anna.*&#60;b.*<strong>stale/) }]);
   await clickInSummary(window, { type: 'notes', id: notes[0]!.id });
-  expect(activeTab(window).input.uri.path).toContain('quorum-not-linearizable');
+  expect(activeTab(window).file.path).toContain('quorum-not-linearizable');
 });
 
 test.each([true, false])('the summary has the note on a new variant (file watcher: %s)', async (isWatched) => {

@@ -22,7 +22,7 @@ async function withOwnChange(isAnswered = true) {
   return { ...lesson, original, own: { whatIf, events } };
 }
 
-test('each button starts from the original run, and Next lesson then closes the tab', async () => {
+test('each button starts from the original run, and Next lesson then leaves the lesson', async () => {
   const { page, send, tabs } = await lessonWindow('raft-election');
   const original = page().events;
   await send(task(0));
@@ -39,7 +39,7 @@ test('each button starts from the original run, and Next lesson then closes the 
   expect(tabs()).toEqual([expect.not.stringMatching('raft-election')]);
 });
 
-test('Next lesson closes a tab whose control has moved, and its open question is asked again', async () => {
+test('Next lesson resets a control that has moved, and its open question is asked again', async () => {
   const { page, send, tabs, openFromSummary } = await lessonWindow('reply-lost');
   const original = page().events;
   await send({ type: 'request', id: 2, method: 'controls', args: { run: page().run } });
@@ -71,7 +71,7 @@ test('a run that equals another lesson does not open that lesson, whose question
   expect([page().commands, tabs()]).toEqual([expect.arrayContaining(['predict']), [WITH_KEY]]);
 });
 
-test('the reader’s own change survives an experiment, a reload and Keep, and it keeps the tab', async () => {
+test('the reader’s own change survives an experiment, a reload, Next lesson and Keep', async () => {
   const { window, page, send, settled, tabs, own } = await withOwnChange();
   await send(task(0));
   const { whatIf, events } = page();
@@ -82,7 +82,7 @@ test('the reader’s own change survives an experiment, a reload and Keep, and i
   await send({ type: 'whatIf', what: 'redo' });
   expect(page()).toMatchObject({ whatIf, events });
   await send(NEXT);
-  expect(tabs()).toEqual([WITH_KEY, 'cannot-tell-apart']);
+  expect(tabs()).toEqual(['cannot-tell-apart']);
 
   await settled(window.execute('faultline.openItem', WITH_KEY));
   await send({ type: 'whatIf', what: 'keep' });

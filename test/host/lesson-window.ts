@@ -32,7 +32,7 @@ export async function lessonWindow(id: string, chapter = 'ch8') {
     page,
     settled,
     send: (message: ViewMessage) => settled(page().send(message)),
-    tabs: () => window.tabs.tabs.map(({ input }) => /([\w-]+)\.scenario/.exec(input.uri.path)![1]),
+    tabs: () => window.tabs.tabs.map(({ file: shown }) => /([\w-]+)\.scenario/.exec(shown.path)![1]),
     inSummary,
     openFromSummary: () => inSummary({ type: 'rules', id }),
   };

@@ -195,7 +195,7 @@ test('Present shows the file of the active preview, although a diagram is visibl
   await settled(window.execute('vscode.open', REPLY_LOST));
   const group = window.tabs.activeTabGroup;
   const input = new TabInputCustom(uri, 'vscode.markdown.preview.editor');
-  window.tabs.activeTabGroup = { ...group, activeTab: { input, group, state: {} } };
+  window.tabs.activeTabGroup = { ...group, activeTab: { input, file: uri, group, state: {} } };
   await run('present');
   expect(window.htmlPanel!.title).toBe('DDIA, chapter 8');
 });

@@ -9,14 +9,14 @@ import type { FakeWindow } from './walk/fake/window';
 
 const storedProgress = ({ state }: FakeWindow): string => String([...state].filter(([key]) => /progress/i.test(key)));
 
-test('a cell records no progress, and its tab closes on return', async () => {
+test('a cell records no progress, and the tab returns to its lesson', async () => {
   const { window, page, send, tabs, inSummary } = await lessonWindow('reply-lost');
   const progress = storedProgress(window);
   expect(progress).toContain('reply-lost');
   await inSummary({ type: 'cell', id: 'delayed-stream-udp' });
   const withUdp = page().events;
   await inSummary({ type: 'cell', id: 'delayed-stream-tcp' });
-  expect([page().whatIf, tabs()]).toEqual(['TCP', ['reply-lost', 'frame-lost-tcp']]);
+  expect([page().whatIf, tabs()]).toEqual(['TCP', ['frame-lost-tcp']]);
   expect(page().events).not.toBe(withUdp);
   await send({ type: 'openNext' });
   expect(tabs()).toEqual(['reply-lost']);

@@ -1,6 +1,6 @@
 /** Connects the built view in Chromium to the real extension in a fake window. */
 import type { Page } from 'playwright-core';
-import type { HostMessage, ViewMessage } from '../../src/rpc/messages';
+import type { Packet, SlotMessage } from '../../src/rpc/page';
 import type { FakeWindow } from '../host/walk/fake/window';
 import type { Site } from './site';
 import type { ThemeName } from './themes';
@@ -22,15 +22,15 @@ const BRIDGE = `
 
 /** Shows the active tab in `page`. Resolves to a function that runs an action in the window until that is idle. */
 export async function connectView(page: Page, site: Site, host: FakeWindow, theme: ThemeName = 'light') {
-  const fake = host.tabs.activeTabGroup.activeTab!.panel!.page!;
+  const { panel, file } = host.tabs.activeTabGroup.activeTab!;
   let queue = Promise.resolve();
   const inHost = (action: () => unknown): Promise<void> => (queue = queue.then(action).then(() => host.clock.settle()));
-  fake.receive = (message: HostMessage) =>
+  panel!.deliver = (message: Packet) =>
     // The page may have been closed or reloaded.
     void page.evaluate((data) => window.postMessage(data, '*'), transferable(message)).catch(() => {});
-  await page.exposeFunction('toHost', (message: ViewMessage) => void inHost(() => fake.send(message)));
+  await page.exposeFunction('toHost', (message: SlotMessage) => void inHost(() => panel!.send(message)));
   await page.route('**/fake-host.js', (route) => route.fulfill({ contentType: 'text/javascript', body: BRIDGE }));
-  await page.goto(site.addView({ theme, state: undefined, globals: {} }));
+  await page.goto(site.addView({ theme, state: undefined, globals: {}, file: file.toString() }));
   await page.locator('.lesson').waitFor();
   return inHost;
 }

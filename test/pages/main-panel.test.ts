@@ -2,7 +2,6 @@
 /** A lesson opens on its main panel, whichever diagram the previous lesson had. The editor has the real host. */
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
-import type { StepCommand } from '../../src/rpc/messages';
 import { sharedBrowser } from '../browser';
 import { lessonWindow } from '../host/lesson-window';
 import { connectView } from './connected-view';
@@ -14,25 +13,18 @@ import { switchView } from './view-switch';
 const player = exportedPlayer('cannot-tell-apart');
 
 test('Next lesson opens on the main panel after a sequence diagram', async () => {
-  const { window, page: fakePage } = await lessonWindow('reply-lost-with-key');
-  const [site, first, second] = [await openSite(), await newPage(), await newPage()];
-  const inHost = await connectView(first, site, window);
-  await switchView(first, 'Sequence');
-  await first.locator('.seq-head').first().waitFor();
-  await first.keyboard.press('End');
-  const previous = fakePage();
-  await first
+  const { window } = await lessonWindow('reply-lost-with-key');
+  const page = await newPage();
+  await connectView(page, await openSite(), window);
+  await switchView(page, 'Sequence');
+  await page.locator('.seq-head').first().waitFor();
+  await page.keyboard.press('End');
+  await page
     .getByRole('button', { name: /^Next lesson/ })
     .first()
     .click();
-  await expect.poll(() => inHost(() => {}).then(() => fakePage() === previous)).toBe(false);
-
-  // The new tab has received its commands before a browser page could be connected to it.
-  const commands = fakePage().commands.filter((command) => command !== 'predict');
-  await connectView(second, site, window);
-  for (const command of commands) fakePage().receive({ type: 'command', command: command as StepCommand });
-  await second.waitForFunction(() => String(sessionStorage['state']).includes('"tab":"sequence"'));
-  await expectThreePositions(second, '.panels.main');
+  await page.waitForFunction(() => /"tab":"sequence".*cannot-tell-apart/.test(String(sessionStorage['state'])));
+  await expectThreePositions(page, '.panels.main');
 });
 
 test('the switch of the player has the panel as a position', async () => {

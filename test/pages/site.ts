@@ -32,6 +32,8 @@ interface ViewSetup {
   readonly state: object | undefined;
   /** Properties to set on `window` for the fake host. */
   readonly globals: object;
+  /** The URI of the view's file. */
+  readonly file?: string;
 }
 
 export interface Site {
@@ -88,7 +90,7 @@ export async function openSite(): Promise<Site> {
   };
 }
 
-function viewHtml(origin: string, { theme, state, globals }: ViewSetup): string {
+function viewHtml(origin: string, { theme, state, globals, file }: ViewSetup): string {
   const literal = (value: unknown): string => JSON.stringify(value).replaceAll('<', '\\u003c');
   const stored = state === undefined ? '' : `sessionStorage.state = ${literal(JSON.stringify(state))};`;
   const prelude = `Object.assign(window, ${literal(globals)}); if (sessionStorage.view !== location.pathname) { sessionStorage.clear(); localStorage.clear(); sessionStorage.view = location.pathname; ${stored} }`;
@@ -100,6 +102,8 @@ function viewHtml(origin: string, { theme, state, globals }: ViewSetup): string 
     { cspSource: origin },
     { script: '/webview.js', style: '/webview.css', mermaid: '/mermaid.js' },
     NONCE,
+    undefined,
+    file === undefined ? undefined : { folder: '', file },
   )
     .replace(
       '<title>',

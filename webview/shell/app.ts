@@ -8,7 +8,7 @@ import { isPageVisible, setTabVisible } from '../store/host/page-visibility';
 import { followNewest, pinOnStep } from '../features/live/following';
 import { stepPosition } from '../store/steps/step-position';
 import { connect } from '../store/host/transport';
-import type { PageStart } from '../store/host/transport';
+import type { ViewApi } from '../store/host/transport';
 import type { PanelEvents } from '../ui/emit';
 import { keepUndoInPage } from '../ui/keyboard/field-undo';
 import type { PageUndo } from '../ui/keyboard/field-undo';
@@ -24,11 +24,22 @@ import { scheduleRenders } from './render-scheduler';
 import { createServices } from './services';
 import type { Services } from './services';
 import type { ViewScope } from '../ui/view-scope';
+import { setStepCounter } from '../ui/step-label';
+import { closeChangeMenu } from '../ui/change-menu/change-menu';
+import { prepareNextAtRest } from './prepare-next';
 
-export function startApp(scope: ViewScope, start: PageStart): void {
+export interface App {
+  receive(message: HostMessage): void;
+  /** Makes this the current view of the page. `keys` were pressed while the page loaded. */
+  activate(keys: readonly KeyboardEvent[]): void;
+  /** Whether the view has rendered its first picture, or the problem that prevents it. */
+  isDrawn(): boolean;
+}
+
+export function startApp(scope: ViewScope, api: ViewApi): App {
   const { root, signal } = scope;
   const transport = connect(
-    start,
+    api,
     (message) => handleMessage(services, components, undo, message),
     (isResponsive) => updateHostBanner(isResponsive),
   );
@@ -77,13 +88,37 @@ export function startApp(scope: ViewScope, start: PageStart): void {
   };
   document.addEventListener('visibilitychange', () => isPageVisible() || pause(), { signal });
   scope.onEnd(pause);
-  reportUncaughtErrors((message) => transport.send({ type: 'defect', message }));
+  prepareNextAtRest(services);
   scheduler.requestRender();
   // The first run is laid out once, for the sizes that the parts of the page measure in the first frame.
   const measured = new Promise<void>((resolve) => afterFrame(() => resolve()));
   store.preload(() => measured);
   void measured.then(() => transport.send({ type: 'started' }));
-  for (const event of start.keys) onKeyDown(event);
+  return {
+    receive: transport.receive,
+    activate(keys) {
+      setStepCounter((event) => stepPosition(store, event).row);
+      scope.onEnd(closeChangeMenu);
+      if (store.run !== undefined) services.frames.nextFrame(side.render);
+      scheduler.requestRender();
+      for (const event of keys) onKeyDown(event);
+    },
+    isDrawn: watchFirstPicture(services),
+  };
+}
+
+function watchFirstPicture({ scope, store, frames }: Services): () => boolean {
+  let isRendered = false;
+  const onChange = (): void => {
+    const hasContent = store.run !== undefined || store.problems.length > 0;
+    if (hasContent && !isRendered) frames.nextFrame(() => (isRendered = true));
+  };
+  for (const topic of ['run', 'annotations'] as const) store.on(topic, onChange);
+  return () => {
+    // The rows of a sequence diagram can need another round trip.
+    const sequence = store.run && scope.root.querySelector('#view-sequence:not([hidden]) fl-sequence-view');
+    return isRendered && sequence?.shadowRoot?.querySelector('svg') !== null;
+  };
 }
 
 /** Sends the current step to the host when it changes, or when its row in the story does. */
@@ -157,13 +192,4 @@ function handlePanelEvents(root: HTMLElement, services: Services, components: Co
   on('open-passage', ({ index }) => transport.send({ type: 'openPassage', index }));
   on('exclude-file', ({ index }) => transport.send({ type: 'excludePassageFile', index }));
   on('open-link', ({ href, base }) => transport.send({ type: 'openLink', href, base }));
-}
-
-function reportUncaughtErrors(report: (message: string) => void): void {
-  addEventListener('error', (event) => {
-    // Browsers report this error when a size settles one frame late, which is harmless.
-    if (event.message.startsWith('ResizeObserver loop')) return;
-    report(event.error instanceof Error ? (event.error.stack ?? event.message) : event.message);
-  });
-  addEventListener('unhandledrejection', (event) => report(`unhandled rejection: ${String(event.reason)}`));
 }

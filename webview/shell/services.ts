@@ -27,8 +27,6 @@ import type { Transport } from '../store/host/transport';
 import { initialView } from '../store/view/initial-view';
 import { createFrameQueue } from '../ui/frame-queue';
 import type { FrameQueue } from '../ui/frame-queue';
-import { stepPosition } from '../store/steps/step-position';
-import { setStepCounter } from '../ui/step-label';
 import { createPlayer } from './player';
 import type { Player } from './player';
 import type { ViewScope } from '../ui/view-scope';
@@ -61,7 +59,6 @@ export function createServices(scope: ViewScope, transport: Transport, previousV
     fetchField: (run, { node, path }, from, to) => transport.request('fieldChanges', { run, node, path, from, to }),
     fetchTracks: (run, from, to) => transport.request('tracks', { run, from, to }),
   });
-  setStepCounter((event) => stepPosition(store, event).row);
   const frames = createFrameQueue((run) => requestAnimationFrame(() => scope.signal.aborted || run()));
   const player = createPlayer(store);
   const states = createStates(store, (run, step) => transport.request('stateAt', { run, step }));

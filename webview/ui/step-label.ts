@@ -1,4 +1,4 @@
-/** Names the step of an event, for panels that have no access to the store. A page has one run at a time. */
+/** Names the step of an event, for panels that have no access to the store. The counter is that of the current view. */
 import { grouped } from '../../src/base/wording/count';
 
 let stepOf = (event: number): number => event + 1;

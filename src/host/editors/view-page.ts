@@ -2,7 +2,7 @@
  * Sets up one webview: its page and its message handlers. The scenario and trace editors differ only in the source of
  * their runs.
  */
-import { Range, Uri, commands, env, window, workspace } from 'vscode';
+import { Range, commands, env, window, workspace } from 'vscode';
 import type { WebviewPanel } from 'vscode';
 import { HOST_COMMANDS } from '../../rpc/host-commands';
 import { RequestError, openChannel } from '../view/channel';
@@ -14,7 +14,8 @@ import type { Offer } from '../../scenario/offers/offer';
 import type { Host } from '../host';
 import { recordPrediction, recordReadToEnd, resumePrediction } from '../notes/reading/predictions';
 import { openSource } from '../open';
-import { newNonce, pageHtml } from '../view/page';
+import { slotOfPanel } from '../view/slot';
+import type { Slot } from '../view/slot';
 import { startPumps } from '../view/side-pumps';
 import { viewSettings } from '../settings';
 import { followPassages } from '../notes/study/follow-passages';
@@ -25,21 +26,17 @@ import type { Channel } from '../view/channel';
 import { requestHandlers } from './view-requests';
 import type { PageState } from './view-requests';
 import type { ViewSource } from './view-source';
-import { withBatching } from '../view/batching';
-
-/**
- * The views of one extension host share a nonce, because it is part of the key of Chromium's cache of compiled scripts.
- * With its own nonce, each view would compile the bundle again.
- */
-let nonce: string | undefined;
+import { forgetOrigin } from '../notes/study/study-origins';
 
 /** Loads the page into the panel and streams the feed to it until the panel closes. */
 export function openView(host: Host, panel: WebviewPanel, source: ViewSource): View {
+  return openViewInSlot(host, slotOfPanel(host.extensionUri, panel), source);
+}
+
+export function openViewInSlot(host: Host, slot: Slot, source: ViewSource): View {
   const { uri, feed, changes, seeds, tables, protocols, showExecution, live } = source;
-  const { webview } = panel;
+  const { panel } = slot;
   const isRetained = panel.options.retainContextWhenHidden === true;
-  const dist = Uri.joinPath(host.extensionUri, 'dist');
-  const file = (name: string): string => webview.asWebviewUri(Uri.joinPath(dist, name)).toString();
 
   const shown = (number: number): LiveRun => {
     const run =
@@ -59,7 +56,7 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
     return (pictureExport ??= createPictureExport(() => view, host));
   };
   const channel: Channel = openChannel(
-    withBatching(webview),
+    slot.transport,
     {
       ready({ isLoading }) {
         hasPage = true;
@@ -70,8 +67,11 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
         pump.ready(isLoading);
         changes?.sendWhatIf(view);
         seeds?.sendState(view);
-        tables?.sendState(view);
-        protocols?.sendState(view);
+        // These two send their later states only to registered views.
+        slot.whenRevealed(() => {
+          tables?.sendState(view);
+          protocols?.sendState(view);
+        });
         sendEditorSize(view);
       },
       previewEnded: () => pump.ready(),
@@ -141,6 +141,7 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
       editingField: ({ isEditing }) => setEditingField(view, isEditing),
       fieldCommandDeclined: ({ command }) => runDefault(command),
       openNext: async () => (await import('../notes/reading/note-queries')).openNextScenario(host, view, changes),
+      prepareNext: async () => (await import('../notes/reading/note-queries')).prepareNextScenario(host, view),
       applyOffer: async ({ offer }) => changes?.applyOffer(view, offer as Offer),
       moreChanges: async ({ run, target }) => changes?.pickCommand(view, run, target),
       drag: async ({ run, drag }) => changes?.drag(view, run, drag),
@@ -182,6 +183,7 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
     uri,
     viewType: panel.viewType,
     panel,
+    course: slot.course,
     feed,
     step: undefined,
     showExecution,
@@ -192,7 +194,13 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
       return saved;
     },
   };
-  const registration = host.views.add(view);
+  slot.whenRevealed(() => {
+    const registration = host.views.add(view);
+    panel.onDidDispose(() => {
+      registration.dispose();
+      forgetOrigin(uri);
+    });
+  });
   const passages = followPassages(host, view);
 
   let wasVisible = panel.visible;
@@ -208,18 +216,11 @@ export function openView(host: Host, panel: WebviewPanel, source: ViewSource): V
     readerNotes.dispose();
     passages.dispose();
     channel.dispose();
-    registration.dispose();
     host.fileViews.flush();
   });
-  webview.options = { enableScripts: true, localResourceRoots: [dist] };
-  nonce ??= newNonce();
-  webview.html = pageHtml(
-    webview,
-    { script: file('webview.js'), style: file('webview.css'), mermaid: file('mermaid.js') },
-    nonce,
-    host.fileViews.of(uri),
-    { folder: workspace.workspaceFolders?.[0]?.uri.toString() ?? '', file: uri.toString() },
-  );
+  const left = host.fileViews.of(uri);
+  const folder = workspace.workspaceFolders?.[0]?.uri.toString() ?? '';
+  slot.load({ folder, file: uri.toString(), ...(left !== undefined && { left }) });
   return view;
 
   function onHidden(): void {

@@ -2,11 +2,11 @@
  * Tracks the scenarios that have a diagram, and starts a session for each whose protocol is user code. The session is
  * loaded on first use.
  */
-import type { Disposable, TextDocument, Uri } from 'vscode';
+import type { Disposable, Uri } from 'vscode';
 import type { ProtocolAction, ProtocolStatus } from '../../rpc/protocol-status';
 import type { Host } from '../host';
 import type { OpenScenario } from '../scenario/open/open-scenario';
-import type { ScenarioStore } from '../scenario/open/scenario-store';
+import type { ScenarioStore, ScenarioText } from '../scenario/open/scenario-store';
 import type { Feed } from '../view/feed';
 import type { View } from '../view/views';
 import { isNotTrusted } from '../documents/code-problems';
@@ -16,7 +16,7 @@ import type { ProtocolSession } from './session';
 
 export interface ProtocolSessions {
   /** Registers a view of a scenario, and returns the feed that it must show. */
-  join(document: TextDocument): Disposable & { readonly feed: Feed };
+  join(document: ScenarioText): Disposable & { readonly feed: Feed };
   handle(view: View, action: ProtocolAction): Promise<void>;
   /** Sends the status to a newly opened view. */
   sendState(view: View): void;

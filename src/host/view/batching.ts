@@ -34,7 +34,8 @@ export function withBatching(transport: Transport): Transport {
   }
 }
 
-/** A chunk of a long run is already near the size limit of a message. */
+/** The reader waits for `reveal`, and a chunk of a long run is already near the size limit of a message. */
 function endsBatch(message: PageMessage): boolean {
+  if (message.type === 'reveal') return true;
   return message.type === 'columns' && message.chunk.count > MAX_PREFETCHED_EVENTS;
 }

@@ -13,9 +13,13 @@ let enlarged: WeakRef<View> | undefined;
 let reached: EditorSize | undefined;
 let isChanging = false;
 
+export function editorSizeState(): { readonly isEnlarged: boolean; readonly reached: EditorSize | undefined } {
+  return { isEnlarged: hidden !== undefined, reached };
+}
+
 /** A new page assumes that the editor is not enlarged. */
 export function sendEditorSize(view: View): void {
-  if (hidden !== undefined) view.send({ type: 'editorSize', isEnlarged: true, reached });
+  if (hidden !== undefined) view.send({ type: 'editorSize', ...editorSizeState() });
 }
 
 export function recordEditorSize(views: Views, view: View, size: EditorSize): void {

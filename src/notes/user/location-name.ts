@@ -19,11 +19,14 @@ export interface LocationFileName {
   readonly fragment: string;
 }
 
-/** Rewrites a link target for the preview. Returns undefined if the preview can open `href` unchanged. */
-export function previewLocationLink(href: string): string | undefined {
+/**
+ * Rewrites a link target for the preview. Returns undefined if the preview can open `href` unchanged. A relative link of
+ * a bundled page is rewritten too, because the preview would open its lesson outside the course tab.
+ */
+export function previewLocationLink(href: string, isInBundledPage = false): string | undefined {
   const link = runLinkOf(href);
   const bundled = link?.path.startsWith(BUNDLED_PREFIX) === true;
-  if (link === undefined || (link.fragment === '' && !bundled)) return undefined;
+  if (link === undefined || (link.fragment === '' && !bundled && !isInBundledPage)) return undefined;
   return linkPath(`${bundled ? './' : ''}${link.path}#${link.fragment}${EXTENSION}`);
 }
 

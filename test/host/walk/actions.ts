@@ -12,6 +12,7 @@ import { DIAGRAM, FOLDER, SUBFOLDER } from './fake/window';
 import { PUZZLE_ACTIONS } from './puzzle-actions';
 import { GIT_HEAD, REPLY_LOST } from './reader';
 import type { Action, Asked, Reader } from './reader';
+import { COURSE_ACTIONS } from './course-actions';
 
 const BUNDLED = [REPLY_LOST, new Uri('faultline', '/scenarios/ch8/reply-lost-with-key.scenario.yaml')];
 const NOTES_FILE = /\.notes\.md$/;
@@ -253,6 +254,7 @@ function exportPage(reader: Reader): Promise<void> {
 
 export const ACTIONS = {
   ...CLUB_ACTIONS,
+  ...COURSE_ACTIONS,
   ...PUZZLE_ACTIONS,
   step: browse(2, inDiagram, ({ page }, choice) => page!.goTo(choice)),
   story: browse(1, inDiagram, ({ page }) => page!.send({ type: 'viewChanged', view: { show: 'story' } })),
@@ -318,7 +320,7 @@ export const ACTIONS = {
   split: browse(
     2,
     (reader) => inDiagram(reader) && reader.window.tabs.all.length < 3,
-    ({ window, uri }) => window.tabs.open(new TabInputCustom(uri, DIAGRAM), ViewColumn.Beside),
+    ({ window, tab }) => window.tabs.open(new TabInputCustom(tab!.input.uri, DIAGRAM), ViewColumn.Beside),
   ),
   open: browse(4, always, ({ window, scenarios }, choice) =>
     window.execute('vscode.open', pick([...scenarios, ...BUNDLED], choice)),

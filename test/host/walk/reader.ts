@@ -67,6 +67,10 @@ const WRITE_REASON = { denied: /permission denied/, full: /disk may be full/ };
 const isIn = (folders: readonly string[], path: string): boolean =>
   folders.some((folder) => path.startsWith(`${folder}/`));
 
+export function isCourse(tab: Tab | undefined): boolean {
+  return tab?.input.uri.path.startsWith('/Lessons') === true;
+}
+
 export class Reader {
   /** The notes of each scenario, by path. */
   readonly notes = new Map<string, Note[]>();
@@ -90,7 +94,7 @@ export class Reader {
   }
 
   get uri(): Uri {
-    return this.tab!.input.uri;
+    return this.tab!.file;
   }
 
   /** The page of the active tab, if that is a diagram. */
@@ -142,7 +146,7 @@ export class Reader {
     const { disk } = window;
     const files = new Map(disk.uris().map(({ path }) => [path, [disk.files.get(path), this.textOf(path)]]));
     const runs = new Map(this.scenarios.map(({ path }) => [path, this.runOf(path)]));
-    const active = this.tab?.input.uri.path;
+    const active = this.tab?.file.path;
     const notes = structuredClone([...this.notes.values()].flat());
     window.questions = [];
     Object.assign(disk, { failure: asked.failure, failed: [] });
@@ -168,9 +172,10 @@ export class Reader {
     if (asked.changes === 'what-if') this.recordWhatIf();
     expected?.(created.at(-1));
     for (const path of this.whatIfs.keys())
-      if (!window.tabs.tabs.some(({ input }) => input.uri.path === path)) this.whatIfs.delete(path);
-    for (const { input, panel } of window.tabs.tabs)
-      if (panel?.visible && panel.page) this.checkPage(input.uri.path, panel.page);
+      if (!window.tabs.tabs.some((tab) => tab.file.path === path || (isCourse(tab) && BUNDLED.has(path))))
+        this.whatIfs.delete(path);
+    for (const { file, panel } of window.tabs.tabs)
+      if (panel?.visible && panel.page) this.checkPage(file.path, panel.page);
     this.checkNotesAreStored();
     if (asked.isByTool !== true) this.checkOthersWork(files, notes, asked);
   }

@@ -313,7 +313,7 @@ test('the first start opens the copy of version 0.4.0 only if the user has notes
   for (const [files, opened] of starts) {
     const window = windowWith(files, starting);
     await settled(window);
-    expect(window.tabs.tabs.map(({ input }) => input.uri.path)).toEqual([opened]);
+    expect(window.tabs.tabs.map(({ file }) => file.path)).toEqual([opened]);
     expect(window.focusedTree).toBe(opened.startsWith(FOLDER) ? undefined : 'faultline.gallery');
     expect(pageOf(window).notes.some(({ text }) => text === 'Mine.')).toBe(opened.startsWith(FOLDER));
     window.close();

@@ -20,6 +20,7 @@ const STARTS = {
   own: Uri.file(`${FOLDER}/own.scenario.yaml`),
   plain: Uri.file(`${FOLDER}/plain.scenario.yaml`),
   bundled: REPLY_LOST,
+  course: REPLY_LOST,
 };
 const PLAIN = `faultline: 1
 model: request-reply
@@ -50,7 +51,8 @@ beforeAll(async () => {
 async function startReader(start: Start, options: WindowOptions): Promise<Reader> {
   const reader = new Reader(new FakeWindow(extension, { hasAwkwardDisk: true, ...options }));
   reader.window.disk.files.set(STARTS.own.path, reader.textOf(REPLY_LOST.path)!).set(STARTS.plain.path, PLAIN);
-  await reader.act({}, () => reader.window.execute('vscode.open', STARTS[start]));
+  if (start === 'course') await ACTIONS.lesson.run(reader, 0);
+  else await reader.act({}, () => reader.window.execute('vscode.open', STARTS[start]));
   return reader;
 }
 
@@ -96,6 +98,15 @@ test.each(BATCHES)(
 /** The shortest sequences of known faults, which a sample of the walk can miss. The last column lists the new files. */
 const KNOWN_FAULTS: [string, Start, string, string[], WriteFailure?][] = [
   ['a note in a what-if belongs to its variant', 'bundled', 'lose:2 note:20 keep undo myNotes', ['scenario', 'notes']],
+  ['a change outlasts Next lesson and a reload', 'course', 'lose rest nextLesson reload previousLesson', []],
+  ['a change ends with the course tab', 'course', 'lose nextLesson reopenCourse previousLesson', []],
+  ['a split course keeps both lessons', 'course', 'lose split nextLesson crash:9 reload reopenCourse', []],
+  [
+    'a lesson in the course takes notes',
+    'course',
+    'lose:2 note:20 nextLesson previousLesson keep',
+    ['scenario', 'notes'],
+  ],
   ['Keep leaves a lesson as it is', 'own', 'try keep', ['scenario']],
   ['Keep edits a file that states no outcome', 'plain', 'lose keep crash:9 save', []],
   ['the button edits a file that states no outcome', 'plain', 'lose keepButton', []],

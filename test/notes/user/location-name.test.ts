@@ -37,7 +37,7 @@ test('leaves links to whole files and to other targets to the Markdown preview',
       'command:x.scenario.yaml#step=1',
       '#step=1',
       '',
-    ].map(previewLocationLink),
+    ].map((href) => previewLocationLink(href)),
   ).toEqual(Array(6).fill(undefined));
   expect(['/club/lost.scenario.yaml', '/club/#.md', '/x.faultline-place'].map(parseLocationFileName)).toEqual([
     undefined,

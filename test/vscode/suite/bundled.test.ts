@@ -50,10 +50,17 @@ smokeTest('copies a scenario into the workspace without overwriting, and opens i
   await closeAll();
 });
 
-test('opens a gallery item by id', async () => {
+smokeTest('opens gallery items by id, in one tab', async () => {
+  await closeAll();
   await vscode.commands.executeCommand('faultline.openItem', 'request-lost');
   const uri = bundled('scenarios/ch8/request-lost.scenario.yaml');
   await stepOf(uri, (step) => step !== undefined);
+  const tabCount = vscode.window.tabGroups.activeTabGroup.tabs.length;
+  await vscode.commands.executeCommand('faultline.openItem', 'reply-lost');
+  await stepOf(SCENARIO, (step) => step !== undefined);
+  await vscode.commands.executeCommand('faultline.previousLesson');
+  await stepOf(uri, (step) => step !== undefined);
+  assertEqual(vscode.window.tabGroups.activeTabGroup.tabs.length, tabCount, 'tabs');
   await closeAll();
 });
 

@@ -10,6 +10,7 @@ import { keepOwnWork } from './journeys/own-work';
 import { stepAndEditSource } from './journeys/step-and-edit-source';
 import { twoWindows } from './journeys/two-windows';
 import { restoreViewState } from './journeys/view-state';
+import { readInCourseTab } from './journeys/course-tab';
 
 const journey = journeysInWindow();
 
@@ -27,3 +28,4 @@ journey('drags a slider, and undoes, compares and keeps its what-if', dragSlider
 journey('drags a slider at the ending of a lesson, and compares its remedy', dragAtEnding);
 journey('drags a slider immediately after an Undo', dragAfterUndo);
 journey('switches the remedy of a starter on its failing run', switchRemedy);
+journey('reads lessons in one tab, and splits, restores and reopens it', readInCourseTab);

@@ -28,12 +28,20 @@ export async function setup(project: TestProject): Promise<() => Promise<void>> 
 }
 
 /** Needs faultline.vsix (`npm run package`). */
-export async function startTestServer(): Promise<TestServer & { stop(): Promise<void> }> {
-  if (!existsSync(vsix)) throw new Error('faultline.vsix is not there: run "npm run package" first.');
-  const home = profileDir('runs', `workbench-${process.pid}`);
+export async function startTestServer(
+  file: string = vsix,
+  name = 'workbench',
+): Promise<TestServer & { stop(): Promise<void> }> {
+  if (!existsSync(file)) throw new Error(`${file} is not there: run "npm run package" first.`);
+  const home = profileDir('runs', `${name}-${process.pid}`);
   await installDriver(home);
   // The short grace time stops the extension hosts of closed windows.
-  const { origin, password, stop } = await startServer({ folder: join(home, 'empty'), home, vsix, graceSeconds: 10 });
+  const { origin, password, stop } = await startServer({
+    folder: join(home, 'empty'),
+    home,
+    vsix: file,
+    graceSeconds: 10,
+  });
   return {
     origin,
     password,

@@ -48,6 +48,8 @@ export async function isVisibleWebview(frame: Frame): Promise<boolean> {
   const outer = frame.parentFrame();
   if (!outer?.parentFrame()) return false;
   try {
+    // A course tab keeps the picture of the previous lesson until the next one is drawn.
+    if ((await frame.locator('#app[inert]').count()) > 0) return false;
     const inner = await frame.frameElement();
     return (await inner.getAttribute('id')) === 'active-frame' && (await (await outer.frameElement()).isVisible());
   } catch {

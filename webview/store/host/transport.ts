@@ -5,20 +5,12 @@
  */
 import type { HostMessage, Requests, ViewMessage } from '../../../src/rpc/messages';
 import { monitorHost } from './host-monitor';
-import { messagesIn } from '../../../src/rpc/page';
-import type { Packet } from '../../../src/rpc/page';
 
-interface VsCodeApi {
+/** VS Code's API for a webview, restricted to one view of the page. */
+export interface ViewApi {
   postMessage(message: ViewMessage): void;
   getState(): unknown;
-  setState(state: unknown): void;
-}
-
-/** What the page has received before this bundle ran. */
-export interface PageStart {
-  readonly api: VsCodeApi;
-  readonly messages: readonly Packet[];
-  readonly keys: readonly KeyboardEvent[];
+  setState(state: object): void;
 }
 
 export interface Transport {
@@ -36,15 +28,12 @@ export interface Transport {
 
 const RUN_MESSAGES: readonly HostMessage['type'][] = ['open', 'columns', 'complete', 'annotations', 'ghost'];
 
-/**
- * Connects to the host. `onMessage` receives every message except responses, beginning in a microtask. Call this only
- * once per page.
- */
+/** Connects a view to the host. `onMessage` gets every message that is passed to `receive`, except responses. */
 export function connect(
-  { api, messages }: PageStart,
+  api: ViewApi,
   onMessage: (message: HostMessage) => void,
   onResponsiveChange: (isResponsive: boolean) => void,
-): Transport {
+): Transport & { receive(message: HostMessage): void } {
   const pending = new Map<number, { resolve(result: unknown): void; reject(reason: Error): void }>();
   let lastId = 0;
   let isPreviewing = false;
@@ -53,15 +42,12 @@ export function connect(
   const ping = (): void => api.postMessage({ type: 'request', id: ++lastId, method: 'ping', args: {} });
   const monitor = monitorHost(ping, onResponsiveChange);
 
-  // Each buffered message gets its own microtask, so that an exception in one does not discard the others.
-  for (const message of messages.flatMap(messagesIn)) queueMicrotask(() => receive(message));
-  window.addEventListener('message', ({ data }: MessageEvent<Packet>) => {
-    monitor.messageReceived();
-    for (const message of messagesIn(data)) if (!isPreviewing || !RUN_MESSAGES.includes(message.type)) receive(message);
-    if (pending.size > 0) monitor.expectMessage();
-  });
-
   return {
+    receive(message) {
+      monitor.messageReceived();
+      if (!isPreviewing || !RUN_MESSAGES.includes(message.type)) receive(message);
+      if (pending.size > 0) monitor.expectMessage();
+    },
     send: post,
     request: (method, args) =>
       new Promise((resolve, reject) => {

@@ -75,7 +75,8 @@ export function createMarkdownPreview(onError: (error: unknown) => void): Markdo
       const link = md.renderer.rules.link_open;
       md.renderer.rules.link_open = (tokens, at, options, env, self) => {
         const token = tokens[at]!;
-        const target = previewLocationLink(String(token.attrGet('href') ?? ''));
+        const { document } = renderTargetOf(env);
+        const target = previewLocationLink(String(token.attrGet('href') ?? ''), document && isBundled(document));
         if (target !== undefined) {
           token.attrSet('href', target);
           token.attrSet('data-href', target);

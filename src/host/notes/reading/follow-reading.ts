@@ -17,9 +17,10 @@ export function trackReadingProgress({ progress, views }: Host): Disposable {
   const subscription = views.changed.on((view) => {
     const id = scenarioIdOf(view.uri);
     const { run } = view.feed;
-    if (id === undefined || run?.info.experiment?.of === 'cell') return;
+    // A view reports its first step when it is on screen.
+    if (id === undefined || view.step === undefined || run?.info.experiment?.of === 'cell') return;
     progress.opened(id);
-    if (view.step === undefined || run === undefined || view.step.run !== run.number) return;
+    if (run === undefined || view.step.run !== run.number) return;
     if (run.info.experiment?.of === 'choice') return;
     const { row, rows = Infinity } = view.step.story ?? { row: view.step.event + 1, rows: run.trace.length };
     const steps = visited.get(view) ?? new Set();

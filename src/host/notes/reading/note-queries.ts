@@ -11,7 +11,7 @@ import { readPage } from '../../../notes/markdown/pages';
 import { nextScenario } from '../../../notes/course/paths';
 import type { ListedScenario, ListedSummary } from '../../../notes/course/paths';
 import { puzzleOfScenario } from '../../../puzzles/catalogue';
-import { poseForVisit, titleOnPath } from '../../../notes/predictions/all';
+import { openPrediction, poseForVisit, titleOnPath } from '../../../notes/predictions/all';
 import { sectionsAbout, pageWithProgress } from '../../../notes/course/shown';
 import { PUZZLES } from '../../../puzzles/catalogue';
 import type { CellRef } from '../../../rpc/lesson';
@@ -74,30 +74,40 @@ export async function nextScenarioOf(host: Host, uri: Uri): Promise<Requests['ne
   };
 }
 
-/** Opens the next scenario or the summary. The current view closes, unless it has the reader's own changes. */
+/** Opens the next scenario or the summary. A lesson's own tab closes, unless it has the reader's own changes. */
 export async function openNextScenario(host: Host, view: View, changes: Changes | undefined): Promise<void> {
   const experiment = view.feed.run?.info.experiment;
   if (experiment?.of === 'cell') return returnToSummary(host, view, changes!, experiment);
   const next = await scenarioAfter(host, view.uri);
-  if (next === undefined) return;
-  const wasActive = view.panel.active;
+  if (next === undefined || !host.views.all.has(view)) return;
+  const closesTab = view.panel.active && view.course === undefined;
+  if ('path' in next) view.course?.confirmPrepared(uriOf(next));
   host.progress.followed(next.listedIn);
   if ('path' in next) {
     const uri = uriOf(next);
     await askPrediction(host, uri);
     keepViewFor(uri, view, host.views.all);
-    await openDiagram(uri);
+    await (view.course === undefined ? openDiagram(uri) : view.course.continueWith(uri));
   } else await (await import('./summary-panel')).openSummary(host, next.listedIn);
   // VS Code has already closed a preview tab.
-  if (wasActive && host.views.all.has(view) && changes?.hasOwnChanges(view) !== true) view.panel.dispose();
+  if (closesTab && host.views.all.has(view) && changes?.hasOwnChanges(view) !== true) view.panel.dispose();
 }
 
-/** A tab that the reader has opened gets its earlier what-if again. */
+export async function prepareNextScenario(host: Host, view: View): Promise<void> {
+  if (view.course === undefined || view.feed.run?.info.experiment?.of === 'cell') return;
+  const next = await scenarioAfter(host, view.uri);
+  // The move to another chapter changes what follows the next lesson.
+  const { chapter = next?.listedIn } = host.progress.now;
+  if (next === undefined || !('path' in next) || next.listedIn !== chapter || !host.views.all.has(view)) return;
+  await view.course.prepare(uriOf(next), openPrediction(host.progress.now, next.id) !== undefined);
+}
+
+/** The tab returns to its state before the cell: its earlier what-if, or its earlier lesson. A new tab closes. */
 async function returnToSummary(host: Host, view: View, changes: Changes, { chapter, ownsTab }: CellRef): Promise<void> {
   await (await import('./summary-panel')).openSummary(host, chapter);
   if (!host.views.all.has(view)) return;
-  if (ownsTab && !changes.hasOwnChanges(view)) view.panel.dispose();
-  else await changes.onWhatIf(view, 'undo');
+  if (!ownsTab || changes.hasOwnChanges(view)) await changes.onWhatIf(view, 'undo');
+  else if ((await view.course?.goBack()) !== true) view.panel.dispose();
 }
 
 /** Returns the prediction of a view. Its choices don't apply to a run with another seed or to a variant. */

@@ -12,8 +12,9 @@ export async function openCell(host: Host, chapter: string, id: string): Promise
   const lesson = (await host.gallery()).scenarios.find((each) => each.id === run?.lesson);
   if (run === undefined || lesson === undefined) return;
   const uri = uriOf(lesson);
-  await host.showExperiment(uri, run, { of: 'cell', chapter, claim: run.claim, ownsTab: !hasReadersTab(host, uri) });
-  await openDiagram(uri);
+  const ownsTab = !hasReadersTab(host, uri);
+  await host.showExperiment(uri, run, { of: 'cell', chapter, claim: run.claim, ownsTab });
+  await openDiagram(uri, undefined, { isForCell: ownsTab });
 }
 
 /** Whether the lesson has a tab that no cell has opened. */

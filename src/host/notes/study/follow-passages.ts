@@ -6,7 +6,7 @@ import type { Host } from '../../host';
 import { openSource } from '../../open';
 import { onDidChangeEdition } from '../../settings';
 import type { View } from '../../view/views';
-import { forgetOrigin, originChanged } from './study-origins';
+import { originChanged } from './study-origins';
 
 export interface PassageFollower {
   /** Call when a new page has started. It has no passages yet. */
@@ -65,7 +65,6 @@ export function followPassages(host: Host, view: View): PassageFollower {
       clearTimeout(timer);
       latestUpdate++;
       for (const each of subscriptions) each.dispose();
-      forgetOrigin(view.uri);
     },
   };
 

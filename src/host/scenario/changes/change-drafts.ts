@@ -2,23 +2,21 @@
  * Opens the scenario that a view displays as a draft for a change. Event indices are valid only in the displayed run, so
  * a change is rejected if the text has changed since.
  */
-import { workspace } from 'vscode';
-import type { TextDocument } from 'vscode';
 import type { Draft, openDraft } from '../../../scenario/edit/draft';
 import type { Trace } from '../../../trace/trace';
 import { SCENARIO_EDITOR } from '../../open';
 import type { View } from '../../view/views';
-import type { ScenarioStore } from '../open/scenario-store';
+import type { ScenarioStore, ScenarioText } from '../open/scenario-store';
 
 export interface Drafts {
   /** Returns the displayed run's trace and cached draft, if the run is of the current text and contains the event. */
   shownRun(view: View, run: number, event: number): Promise<ShownRun | undefined>;
   /** Returns the document's draft if the view shows its latest run. Otherwise reports the reason to the view. */
-  draftFor(view: View, document: TextDocument): Promise<Draft | undefined>;
+  draftFor(view: View, document: ScenarioText): Promise<Draft | undefined>;
   /** Parses like `parse`, and reports an error to the view. */
-  draftOrReject(view: View, document: TextDocument): Promise<Draft | undefined>;
+  draftOrReject(view: View, document: ScenarioText): Promise<Draft | undefined>;
   /** Parses `text`, or else the document's current text. */
-  parse(document: TextDocument, text?: string): Promise<ReturnType<typeof openDraft>>;
+  parse(document: ScenarioText, text?: string): Promise<ReturnType<typeof openDraft>>;
 }
 
 interface ShownRun {
@@ -38,7 +36,7 @@ export function createDrafts(store: ScenarioStore): Drafts {
     const { run } = view.feed;
     if (view.viewType !== SCENARIO_EDITOR || run?.number !== number || !(event >= 0 && event < run.trace.length))
       return undefined;
-    const document = await workspace.openTextDocument(view.uri);
+    const document = await store.textOf(view.uri);
     if (store.of(document).runText !== store.of(document).currentText) return undefined;
     if (cachedDraft?.run !== number) {
       const opened = await parse(document, failingText(view));
@@ -48,7 +46,7 @@ export function createDrafts(store: ScenarioStore): Drafts {
     return { draft: cachedDraft.draft, trace: run.trace };
   }
 
-  async function draftFor(view: View, document: TextDocument): Promise<Draft | undefined> {
+  async function draftFor(view: View, document: ScenarioText): Promise<Draft | undefined> {
     const scenario = store.of(document);
     if (scenario.problems.length === 0 && scenario.runText !== scenario.currentText) await scenario.settled();
     if (failingText(view) !== undefined) return draftOrReject(view, document, failingText(view));
@@ -60,14 +58,14 @@ export function createDrafts(store: ScenarioStore): Drafts {
     return undefined;
   }
 
-  async function draftOrReject(view: View, document: TextDocument, text?: string): Promise<Draft | undefined> {
+  async function draftOrReject(view: View, document: ScenarioText, text?: string): Promise<Draft | undefined> {
     const opened = await parse(document, text);
     if (opened.ok) return opened.draft;
     reject(view, opened.message);
     return undefined;
   }
 
-  async function parse(document: TextDocument, text?: string): Promise<ReturnType<typeof openDraft>> {
+  async function parse(document: ScenarioText, text?: string): Promise<ReturnType<typeof openDraft>> {
     const [draft, { MODELS }] = await Promise.all([
       import('../../../scenario/edit/draft'),
       import('../../../models/registry'),

@@ -82,7 +82,7 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
   return {
     async run(command, view, argument) {
       if (view.viewType !== SCENARIO_EDITOR) return;
-      const document = await workspace.openTextDocument(view.uri);
+      const document = await store.textOf(view.uri);
       const draft = await drafts.draftFor(view, document);
       if (draft === undefined) return;
       const { run } = view.feed;
@@ -105,7 +105,7 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
     },
     async drag(view, number, drag) {
       if (view.viewType !== SCENARIO_EDITOR) return;
-      const document = await workspace.openTextDocument(view.uri);
+      const document = await store.textOf(view.uri);
       const draft = await drafts.draftFor(view, document);
       if (draft === undefined) return;
       const { run } = view.feed;
@@ -132,7 +132,7 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
     },
     async experiment(view, number, experiment, isCompared = false) {
       if (view.viewType !== SCENARIO_EDITOR) return;
-      const document = await workspace.openTextDocument(view.uri);
+      const document = await store.textOf(view.uri);
       const draft = await drafts.draftFor(view, document);
       if (draft === undefined) return;
       if (view.feed.run?.number !== number) return reject(view, CHANGED_SINCE);
@@ -151,7 +151,7 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
     },
     async anotherSeed(view) {
       if (view.viewType !== SCENARIO_EDITOR) return;
-      const document = await workspace.openTextDocument(view.uri);
+      const document = await store.textOf(view.uri);
       const draft = await drafts.draftOrReject(view, document);
       if (draft === undefined) return;
       const { MAX_SEED } = await import('../../../scenario/schema/limits');
@@ -160,7 +160,7 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
     },
     async make(view, plan) {
       if (view.viewType !== SCENARIO_EDITOR) return 'only scenarios can be changed';
-      const document = await workspace.openTextDocument(view.uri);
+      const document = await store.textOf(view.uri);
       const scenario = store.of(document);
       if (scenario.problems.length === 0 && scenario.runText !== scenario.currentText) await scenario.settled();
       const opened = await drafts.parse(document);
@@ -173,11 +173,13 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
       const isNote = gesture.do.endsWith('-note');
       if (failingText(view) !== undefined && (isNote || gesture.do.startsWith('expect'))) return NOT_IN_A_FILE;
       if (!isNote) return queue.add(view, () => whatIf.add(view, opened.draft, gesture));
-      return changesRun(scenario.whatIf) ? 'keep or undo the what-if first' : writeNote(document, gesture);
+      return changesRun(scenario.whatIf)
+        ? 'keep or undo the what-if first'
+        : writeNote(await workspace.openTextDocument(view.uri), gesture);
     },
     async openControls(view) {
       const { createViewControls } = await import('./view-controls');
-      const scenario = store.of(await workspace.openTextDocument(view.uri));
+      const scenario = store.of(await store.textOf(view.uri));
       return createViewControls(scenario, whatIf.shownIn(view), (move) => queue.add(view, move));
     },
     shownText: (view) => store.find(view.uri)?.runText,
@@ -217,7 +219,7 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
   function applyOffer(view: View, offer: Offer): Promise<void> {
     return queue.add(view, async () => {
       const { gestureIn } = await import('../../../scenario/offers/offer');
-      const draft = await drafts.draftFor(view, await workspace.openTextDocument(view.uri));
+      const draft = await drafts.draftFor(view, await store.textOf(view.uri));
       const { run } = view.feed;
       if (draft === undefined || run === undefined) return;
       const gesture = gestureIn(run.trace, offer);
@@ -244,8 +246,7 @@ export function createChanges(host: Host, store: ScenarioStore): Changes {
     keeping.add(key);
     try {
       const seed = scenario.trialSeed;
-      const draft =
-        seed === undefined ? undefined : await drafts.draftOrReject(view, await workspace.openTextDocument(view.uri));
+      const draft = seed === undefined ? undefined : await drafts.draftOrReject(view, await store.textOf(view.uri));
       if (draft !== undefined) await change(view, draft, { do: 'set-seed', value: seed });
       const isInFile = whatIf.of(view).length === 0 && failingText(view) === undefined;
       if (isInFile && options.variant === undefined) return undefined;

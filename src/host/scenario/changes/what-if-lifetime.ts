@@ -1,6 +1,7 @@
 /**
  * A what-if lives as long as a diagram tab or a text tab of its file. This follows the tabs and not the views, because
- * VS Code creates no view for a restored tab until it is shown.
+ * VS Code creates no view for a restored tab until it is shown. The reader's own changes of a lesson also stay while a
+ * course tab is open.
  */
 import { Disposable, TabInputCustom, TabInputText, window, workspace } from 'vscode';
 import type { Tab, TextDocument, Uri } from 'vscode';
@@ -11,6 +12,9 @@ import { SCENARIO_EDITOR } from '../../open';
 import { isSameUri, pathInside } from '../../uris';
 import type { ScenarioStore } from '../open/scenario-store';
 import type { WhatIfStep } from '../what-if/what-if';
+import { courseTabs, lessonChanged, shownFileOf } from '../../course/course-state';
+import { isBundled } from '../../bundled-files';
+import { hasOwnChanges } from '../../../base/undo-steps';
 
 interface WhatIf {
   readonly uri: Uri;
@@ -27,6 +31,7 @@ export function watchWhatIfLifetime(host: Host, store: ScenarioStore): Disposabl
   return Disposable.from(
     window.tabGroups.onDidChangeTabs(onTabsChanged),
     window.tabGroups.onDidChangeTabGroups(onTabsChanged),
+    lessonChanged.on(onTabsChanged),
     workspace.onDidRenameFiles(({ files }) => onRenamed(files)),
     workspace.onDidDeleteFiles(({ files }) => {
       for (const whatIf of take((uri) => files.some((deleted) => pathInside(deleted, uri) !== undefined)))
@@ -39,12 +44,17 @@ export function watchWhatIfLifetime(host: Host, store: ScenarioStore): Disposabl
     // A window has at least one group, so without any the tabs are not known yet.
     if (window.tabGroups.all.length === 0) return;
     const before = shown;
-    shown = window.tabGroups.all.flatMap(({ tabs }) => tabs.flatMap((tab) => fileOf(tab) ?? []));
+    shown = [...window.tabGroups.all.flatMap(({ tabs }) => tabs.flatMap((tab) => fileOf(tab) ?? [])), ...keptLessons()];
     for (const whatIf of take((uri) => includes(before, uri) && !includes(shown, uri))) {
       closed.add(whatIf);
       const forget = (): unknown => closed.delete(whatIf);
       exists(whatIf.uri).then((isThere) => isThere && forget(), forget);
     }
+  }
+
+  function keptLessons(): Uri[] {
+    if (courseTabs().length === 0) return [];
+    return whatIfs.files().filter((uri) => isBundled(uri) && hasOwnChanges(whatIfs.of(uri)));
   }
 
   function onRenamed(files: readonly Renamed[]): void {
@@ -89,7 +99,9 @@ function fileOf(tab: Tab | undefined): Uri | undefined {
 }
 
 function diagramOf(tab: Tab | undefined): Uri | undefined {
-  return tab?.input instanceof TabInputCustom && tab.input.viewType === SCENARIO_EDITOR ? tab.input.uri : undefined;
+  return tab?.input instanceof TabInputCustom && tab.input.viewType === SCENARIO_EDITOR
+    ? shownFileOf(tab.input.uri)
+    : undefined;
 }
 
 function isScenario({ uri }: TextDocument): boolean {

@@ -50,7 +50,7 @@ export function createSeeds(host: Host, store: ScenarioStore, changes: Changes):
   const stale = new Map<string, boolean>();
   const subscriptions = [
     workspace.onDidChangeTextDocument(({ document }) => updateStale(document)),
-    workspace.onDidCloseTextDocument(({ uri }) => {
+    store.onDidClose((uri) => {
       const entry = entries.get(uri.toString());
       if (entry?.running) entry.running.isCancellationRequested = true;
       entries.delete(uri.toString());

@@ -2,7 +2,6 @@
  * The table of runs of an open scenario. It is computed in slices after the diagram, cached while the text specifies
  * the same runs, and sent to the views as it grows. Opening one of its runs is an ordinary edit of the text.
  */
-import { workspace } from 'vscode';
 import type { Disposable, Uri } from 'vscode';
 import type { TableState, TableRequest } from '../../../rpc/table';
 import type { Scenario } from '../../../scenario/scenario';
@@ -37,7 +36,7 @@ const PROGRESS_MS = 150;
 
 export function createTables(host: Host, store: ScenarioStore, changes: Changes): Tables {
   const entries = new Map<string, Entry>();
-  const closeListener = workspace.onDidCloseTextDocument(({ uri }) => forget(uri.toString()));
+  const closeListener = store.onDidClose((uri) => forget(uri.toString()));
 
   return {
     async handle(view, request) {

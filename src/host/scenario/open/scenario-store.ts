@@ -20,10 +20,22 @@ import { isWritable } from '../../writable';
 import { changesRun, withOriginalRun } from '../what-if/what-if';
 import { openWhatIfMemory } from '../what-if/what-if-memory';
 import type { WhatIfMemory } from '../what-if/what-if-memory';
+import { newSignal } from '../../signal';
+import type { Signal } from '../../signal';
+import { isSameUri } from '../../uris';
+
+/** A document, or the text of a lesson in a course tab, which has no document. */
+export type ScenarioText = Pick<TextDocument, 'uri' | 'getText'>;
 
 export interface ScenarioStore extends Disposable {
   /** Returns the entry of an open document, which lives until the document closes. */
-  of(document: TextDocument): OpenScenario;
+  of(document: ScenarioText): OpenScenario;
+  /** Keeps the entry of a lesson until the result is disposed, whether or not its document is open. */
+  hold(lesson: ScenarioText): Disposable;
+  /** Returns the text of a held lesson, or else opens the document. */
+  textOf(uri: Uri): Promise<ScenarioText>;
+  /** Fires after an entry has ended. */
+  readonly onDidClose: Signal<Uri>['on'];
   find(uri: Uri): OpenScenario | undefined;
   /** Returns a file to its original run, also in a restored tab whose document is not open yet. */
   showOriginal(uri: Uri): void;
@@ -42,8 +54,12 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
   });
   const find = (uri: Uri): OpenScenario | undefined => entries.get(uri.toString());
   const whatIfs = openWhatIfMemory(memory);
+  const holds = new Set<{ readonly lesson: ScenarioText }>();
+  const heldText = (uri: Uri): ScenarioText | undefined =>
+    [...holds].find(({ lesson }) => isSameUri(lesson.uri, uri))?.lesson;
+  const closed = newSignal<Uri>();
 
-  const of = (document: TextDocument): OpenScenario => {
+  const of = (document: ScenarioText): OpenScenario => {
     const known = find(document.uri);
     if (known) return known;
     const bundled = isBundled(document.uri);
@@ -82,6 +98,17 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
     return entry;
   };
 
+  const close = (uri: Uri): void => {
+    const entry = find(uri);
+    if (entry === undefined || heldText(uri) !== undefined) return;
+    entry.dispose();
+    dependencies.delete(entry);
+    codeDiagnostics.set(entry, uri, undefined, {});
+    entries.delete(uri.toString());
+    diagnostics.delete(uri);
+    closed.fire(uri);
+  };
+
   const isScenario = (document: TextDocument): boolean => languages.match(SCENARIO_FILES, document) > 0;
   const subscriptions = Disposable.from(
     diagnostics,
@@ -96,15 +123,7 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
     workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
       if (contentChanges.length > 0) find(document.uri)?.edited();
     }),
-    workspace.onDidCloseTextDocument(({ uri }) => {
-      const entry = find(uri);
-      if (entry === undefined) return;
-      entry.dispose();
-      dependencies.delete(entry);
-      codeDiagnostics.set(entry, uri, undefined, {});
-      entries.delete(uri.toString());
-      diagnostics.delete(uri);
-    }),
+    workspace.onDidCloseTextDocument(({ uri }) => close(uri)),
     languages.registerCodeActionsProvider(
       SCENARIO_FILES,
       quickFixes(({ uri }) => find(uri)?.written?.problems ?? []),
@@ -115,6 +134,16 @@ export function openScenarioStore(memory: Memento, onError: (error: unknown) => 
 
   return {
     of,
+    hold(lesson) {
+      const hold = { lesson };
+      holds.add(hold);
+      return new Disposable(() => {
+        holds.delete(hold);
+        if (!workspace.textDocuments.some(({ uri }) => isSameUri(uri, lesson.uri))) close(lesson.uri);
+      });
+    },
+    textOf: async (uri) => heldText(uri) ?? workspace.openTextDocument(uri),
+    onDidClose: closed.on,
     find,
     showOriginal(uri) {
       const entry = find(uri);

@@ -2,10 +2,10 @@
 import type { Clock } from './clock';
 import { Page } from './page';
 import type { PageState } from './page';
-import { EventEmitter, TabInputCustom, ViewColumn } from './values';
-import type { TabInputText, Uri } from './values';
+import { EventEmitter, TabInputCustom, Uri, ViewColumn } from './values';
+import type { TabInputText } from './values';
 import { messagesIn } from '../../../../src/rpc/page';
-import type { Packet } from '../../../../src/rpc/page';
+import type { Packet, PageMessage, SlotMessage } from '../../../../src/rpc/page';
 
 export interface Group {
   viewColumn: number;
@@ -15,6 +15,8 @@ export interface Group {
 
 export interface Tab {
   readonly input: TabInputText | TabInputCustom;
+  /** The file that the tab shows. For a course tab, it is the lesson that its page has last revealed. */
+  file: Uri;
   readonly group: Group;
   readonly state: PageState;
   panel?: Panel | undefined;
@@ -32,37 +34,57 @@ export class Panel {
   visible = true;
   active = false;
   page: Page | undefined;
+  /** The view that waits off screen. */
+  mounted: { readonly slot: number; readonly page: Page; readonly file: string } | undefined;
+  /** A test can replace this function, to connect a real page. */
+  deliver = (packet: Packet): void => messagesIn(packet).forEach((message) => this.route(message));
+  private slot: number | undefined;
   readonly viewStateChanged = new EventEmitter<void>();
   readonly disposed = new EventEmitter<void>();
-  private readonly received = new EventEmitter<unknown>();
+  readonly received = new EventEmitter<unknown>();
   readonly onDidChangeViewState = this.viewStateChanged.event;
   readonly onDidDispose = this.disposed.event;
   readonly webview = {
     cspSource: '',
+    html: '',
     asWebviewUri: (uri: Uri): Uri => uri,
     onDidReceiveMessage: this.received.event,
     postMessage: (packet: Packet): Promise<boolean> => {
-      const { page } = this;
-      this.clock.setTimeout(
-        () => page === this.page && messagesIn(packet).forEach((message) => page?.receive(message)),
-        MESSAGE_MS,
-      );
-      return this.clock.call(() => page !== undefined);
+      const hasPage = this.page !== undefined;
+      this.clock.setTimeout(() => hasPage && this.page && this.deliver(packet), MESSAGE_MS);
+      return this.clock.call(() => hasPage);
     },
   };
 
   constructor(
     private readonly clock: Clock,
     readonly viewType: string,
-    private readonly state: PageState,
+    private readonly tab: Tab,
     readonly reveal: () => void,
     readonly dispose: () => void,
   ) {}
 
   load(): void {
-    const send = (message: unknown): void => void this.clock.setTimeout(() => this.received.fire(message), MESSAGE_MS);
-    const page = (this.page = new Page(send, this.state));
-    this.clock.setTimeout(() => page === this.page && send({ type: 'ready' }), PAGE_LOAD_MS);
+    this.show(undefined, new Page(this.send, this.tab.state), /data-file="([^"]*)"/.exec(this.webview.html)?.[1]);
+    this.clock.setTimeout(() => this.page && this.send({ type: 'ready' }), PAGE_LOAD_MS);
+  }
+
+  readonly send = (message: SlotMessage): void =>
+    void this.clock.setTimeout(() => this.received.fire(message), MESSAGE_MS);
+
+  private route(message: PageMessage): void {
+    const { mounted } = this;
+    if (message.type === 'mount') {
+      const { slot, data } = message;
+      this.mounted = { slot, file: data.file, page: new Page((each) => this.send({ ...each, slot }), this.tab.state) };
+    } else if (message.type === 'reveal') this.show(message.slot, mounted!.page, mounted!.file);
+    else if (message.slot === this.slot) this.page?.receive(message);
+    else if (message.slot === mounted?.slot) mounted?.page.receive(message);
+  }
+
+  private show(slot: number | undefined, page: Page, file: string | undefined): void {
+    [this.slot, this.page, this.mounted] = [slot, page, undefined];
+    if (file?.startsWith('faultline:')) this.tab.file = Uri.parse(file);
   }
 }
 
@@ -127,12 +149,13 @@ export class Tabs {
       const { input, group } = tab;
       const visible = group.activeTab === tab;
       const active = visible && group === this.activeTabGroup;
+      if (tab.panel !== undefined) tab.panel.viewColumn = group.viewColumn;
       if (tab.panel === undefined) {
         if (!visible || !(input instanceof TabInputCustom)) continue;
         const panel = (tab.panel = new Panel(
           this.clock,
           input.viewType,
-          tab.state,
+          tab,
           () => void this.select(tab),
           () => void this.close(tab),
         ));
@@ -147,7 +170,7 @@ export class Tabs {
   }
 
   private add(group: Group, input: Tab['input']): Tab {
-    const tab = { input, group, state: {} };
+    const tab = { input, file: input.uri, group, state: {} };
     group.tabs.push(tab);
     this.changed.fire({ opened: [tab], closed: [], changed: [] });
     return tab;

@@ -74,6 +74,8 @@ export class FakeWindow {
   readonly notices: string[] = [];
   logged: unknown[] = [];
   dialogs = 0;
+  /** The paths of the files that have an entry in a collection of diagnostics. */
+  readonly diagnosed = new Set<string>();
   /** The modal dialogs that were shown, and whether the user confirms the next ones. */
   questions: string[] = [];
   confirms = true;
@@ -159,7 +161,8 @@ export class FakeWindow {
   /** VS Code closes a document some time after its last tab. */
   releaseDocuments(): void {
     for (const document of this.documents.all)
-      if (!document.isDirty && this.tabsOf(document.uri).length === 0) this.documents.close(document);
+      if (!document.isDirty && !this.tabs.tabs.some(({ input }) => input.uri.toString() === document.uri.toString()))
+        this.documents.close(document);
   }
 
   /** The tabs, the workspace state and the unsaved texts survive. */
@@ -181,7 +184,7 @@ export class FakeWindow {
   }
 
   tabsOf(uri: Uri): Tab[] {
-    return this.tabs.tabs.filter(({ input }) => input.uri.toString() === uri.toString());
+    return this.tabs.tabs.filter(({ file }) => file.toString() === uri.toString());
   }
 
   private answer(question: string, action: string | undefined): string | undefined {
@@ -229,6 +232,11 @@ export class FakeWindow {
         registerCommand: (name: string, run: () => unknown) => (this.commands.set(name, run), inert),
       },
       languages: orInert({
+        createDiagnosticCollection: () =>
+          orInert({
+            set: ({ path }: Uri) => this.diagnosed.add(path),
+            delete: ({ path }: Uri) => this.diagnosed.delete(path),
+          }),
         match: ({ pattern }: { pattern?: string }, { uri }: TextDocument) => Number(matchesGlob(pattern ?? '', uri)),
       }),
       TreeItem: class {

@@ -65,6 +65,7 @@ async function followLinkInChapterNote(workbench: Workbench): Promise<void> {
   const view = await workbench.webview(LOSS);
   await expect.poll(() => currentRow(view)).toMatch(/^Step 1 of /);
   await activeTab(workbench.page, 'Lost request: the retry succeeds').waitFor();
+  await workbench.page.locator('.breadcrumbs-control').getByText('Lessons').waitFor();
 }
 
 async function leaveFirstVisit(workbench: Workbench): Promise<void> {

@@ -1,0 +1,6 @@
+/** The view types of the custom editors, as in the manifest. */
+
+export const SCENARIO_EDITOR = 'faultline.scenario';
+export const TRACE_EDITOR = 'faultline.trace';
+/** The trace editor for files that usually have another editor. It is offered, but is not the default. */
+export const RECORDING_EDITOR = 'faultline.recording';
