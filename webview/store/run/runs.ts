@@ -86,9 +86,23 @@ export function createRunReceiver(
         target.previous = message.ghost && createGhostView(message.ghost);
         target.ghost = state.view.differences ? target.previous : undefined;
         if (target === state.run) hidden.refreshStory();
+        if (target.complete && target.sentence?.showsHighlight === true) addHighlightToStory(target);
         return state.notify('annotations');
     }
   };
+
+  /** The story of a what-if can precede its verdict, which may highlight routine messages. */
+  function addHighlightToStory(target: Run): void {
+    const earlier = loading;
+    const reload = async (): Promise<void> => {
+      if (target === incoming) await earlier;
+      if (!omitsVerdict(target)) return;
+      await loadStory(target);
+      if (target === state.run) hidden.refreshStory();
+    };
+    if (target === incoming) showWhenLoaded(target, [reload]);
+    else void reload();
+  }
 
   function showWhenLoaded(target: Run, loads: readonly ((run: Run) => Promise<void>)[]): void {
     const loaded = Promise.all([loading, ...loads.map((load) => load(target))]);
@@ -203,4 +217,9 @@ function eventsByInvariant(restored: readonly RestoredInvariant[]): ReadonlyMap<
     else list.push(event);
   }
   return events;
+}
+
+function omitsVerdict({ sentence, omitted }: Run): boolean {
+  const { events = [], votes = [] } = sentence!.highlight ?? {};
+  return [sentence!.event, ...events, ...votes.map(({ event }) => event)].some((event) => omitted?.[event] === 1);
 }

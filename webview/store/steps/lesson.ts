@@ -52,7 +52,12 @@ export function isAtRule(store: Store): boolean {
 export function stayAtEnding(store: Store): void {
   /** The run whose ending is shown. */
   let ended: Run['info'] | undefined;
+  let story: Run['omitted'];
   const record = (): void => {
+    // A verdict can add steps to the story after the run is shown.
+    const hasNewStory = store.run?.omitted !== story;
+    story = store.run?.omitted;
+    if (hasNewStory && store.run?.info === ended) restore();
     // A control can pass a run that has no result.
     const staysAtEnd = ended !== undefined && isAtEndKey(store);
     ended = isAtEnding(store) || staysAtEnd ? store.run?.info : undefined;
