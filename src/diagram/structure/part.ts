@@ -62,15 +62,16 @@ interface StoryPart extends PartOfTrace {
   readonly story?: boolean;
   readonly folds?: readonly Fold[];
   readonly notes?: readonly { readonly event: number }[];
+  readonly letters?: readonly { readonly event: number }[];
 }
 
 export function ownersOf(trace: Trace, options: StoryPart): LaneOwners {
-  const { story, events = [], folds = [], notes = [] } = options;
+  const { story, events = [], folds = [], notes = [], letters = [] } = options;
   if (options.laneOwners !== undefined || story !== true) return options.laneOwners ?? [];
   // A fold stands for events on lanes that `events` may not have.
   const all = new Set(Array.from(events));
   for (const { from, to } of folds) for (let i = from; i < to && all.size <= MAX_MOMENT_EVENTS; i++) all.add(i);
-  const noted = notes.map(({ event }) => event);
+  const noted = [...notes, ...letters].map(({ event }) => event);
   return laneOwners(compareNodes(trace, Int32Array.from(all).sort(), noted));
 }
 

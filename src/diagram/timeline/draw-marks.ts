@@ -160,7 +160,7 @@ export function drawCursor(frame: TimelineFrame): void {
 }
 
 /** Returns the position of an event on its bar. Undefined if its time is outside the window or its lane is hidden. */
-function pointOf(
+export function pointOf(
   frame: TimelineFrame,
   event: number,
 ): { readonly x: number; readonly y: number; readonly top: number } | undefined {

@@ -27,6 +27,12 @@ export interface SvgNote {
   readonly text: string;
 }
 
+/** The letter of the readers' remarks on an event. */
+export interface SvgLetter {
+  readonly event: number;
+  readonly letter: string;
+}
+
 /** A repeating range of events, and the event that represents it. */
 export interface SvgFold extends Fold {
   readonly event: number;
@@ -94,7 +100,7 @@ export interface SvgOptions extends PartOfTrace {
   /** True if `events` omits some steps of the story. */
   readonly isExcerpt?: boolean;
   /** Draws the spans as a tree. Without `folds`, it has those of the first view. */
-  readonly tree?: { readonly folds: SavedFolds | undefined } | undefined;
+  readonly tree?: { readonly folds: SavedFolds | undefined; readonly maxRows?: number } | undefined;
   /** Limits a timeline or a tree to this span and its descendants. */
   readonly focusSpan?: number | undefined;
   /** The step to highlight. A long trace is centred on it. */
@@ -119,6 +125,9 @@ export interface SvgOptions extends PartOfTrace {
   readonly theme?: SvgTheme;
   /** Pinned notes, which are numbered in the diagram and listed below it. */
   readonly notes?: readonly SvgNote[];
+  readonly letters?: readonly SvgLetter[];
+  /** Replaces the title of the trace, which can be the name of a private file. */
+  readonly title?: string;
   /** Ranges drawn as one row each. `events` must include a fold's representative and none of its other events. */
   readonly folds?: readonly SvgFold[];
   /** Linearization points. `unplaced` is the invocation of the operation that fits no linearization. */

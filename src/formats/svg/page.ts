@@ -130,7 +130,7 @@ export function pageTextsOf(
 ): Pick<Page, 'title' | 'facts' | 'subtitle' | 'notes'> {
   const facts = summary(trace, shown, ownLanes, unfitted, options.story === true);
   return {
-    title: titleOf(trace) || 'Trace',
+    title: options.title ?? (titleOf(trace) || 'Trace'),
     facts,
     subtitle: options.story === true && !shown.crowded ? storyOmissions(trace, ownLanes, options) : facts,
     notes: notesIn(shown, unfitted, options.notes ?? []),
@@ -150,7 +150,8 @@ export function* layOutPage(trace: Trace, options: SvgOptions): Generator<string
   const { title, facts, subtitle, notes } = pageTextsOf(trace, base, options);
   const numbers = noteBadges(notes);
   const display = { kind: clocks, readings };
-  const rightPx = options.screen === undefined ? RIGHT_PX : notes.length === 0 ? 0 : BADGE_PX;
+  const rightPx =
+    options.screen === undefined ? RIGHT_PX : notes.length + (options.letters?.length ?? 0) === 0 ? 0 : BADGE_PX;
   const plain = {
     scene,
     lanes: plainLanes,

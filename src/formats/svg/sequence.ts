@@ -27,6 +27,9 @@ import { layOutSentence } from './sentence';
 import { stepTimeText } from './step-time';
 import { TITLE_LINE_PX, drawTitle, titleLines } from './title';
 import { px, xmlText } from './xml';
+import { letterNodes } from './letters';
+import { sequenceLetters } from './sequence-letters';
+import { explainedOf } from '../../trace/span-report/explained';
 
 type Story = Pick<TextFrame, 'axis' | 'scene'>;
 
@@ -43,6 +46,7 @@ export function* layOutSequencePicture(trace: Trace, options: SvgOptions): Gener
   const diagram = sequenceDiagramOf(scene, {
     ...options,
     ...(events && { events }),
+    notes: annotationsOf(options),
     laneOwners: ownersOf(trace, options),
     clock: { kind: clocks, trace },
   });
@@ -56,11 +60,13 @@ export function* layOutSequencePicture(trace: Trace, options: SvgOptions): Gener
   const sentence = result && isShown(result.event) ? result : undefined;
   const cause = sentence && options.story === true ? causeHighlight(sentence) : undefined;
   const highlight = isShown(step) ? eventHighlight(step) : cause;
+  const badges = badgesOf(story, diagram.rows, texts.notes);
   const nodes = drawSequence(layout, {
     highlight: highlight && sequenceHighlight(story, diagram.rows, highlight),
     isEnding: highlight?.isCause,
-    badges: badgesOf(story, diagram.rows, texts.notes),
+    badges,
   });
+  nodes.push(...letterNodes(sequenceLetters({ ...story, spans: explainedOf(trace) }, layout, options.letters, badges)));
 
   const panels = options.panels === true ? panelsOf(trace) : undefined;
   const above = stack([
@@ -90,6 +96,11 @@ export function* layOutSequencePicture(trace: Trace, options: SvgOptions): Gener
       yield `</g>\n${below.draw(belowY)}`;
     },
   };
+}
+
+/** A long diagram keeps the events of its notes and its letters. */
+function annotationsOf({ notes = [], letters = [] }: SvgOptions): { readonly event: number }[] {
+  return [...notes, ...letters];
 }
 
 function rangeOf(rows: readonly Row[]): { readonly from: number; readonly to: number } {

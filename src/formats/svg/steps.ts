@@ -29,6 +29,8 @@ import type { StringLayer } from './string-layer';
 import { LAYERS } from './write';
 import { ownersOf } from '../../diagram/structure/part';
 import type { StepHighlight } from '../../trace/highlight';
+import { lettersSvg } from './letters';
+import { spaceTimeLetters } from './space-time-letters';
 
 interface Step {
   readonly events: readonly number[];
@@ -45,7 +47,7 @@ interface Step {
 
 export type StepsLayout = Pick<
   SvgOptions,
-  'minLanePx' | 'minGutterPx' | 'maxPx' | 'paired' | 'laneOwners' | 'laneOrder' | 'notes'
+  'minLanePx' | 'minGutterPx' | 'maxPx' | 'paired' | 'laneOwners' | 'laneOrder' | 'notes' | 'letters'
 >;
 
 export interface SteppedPicture {
@@ -112,8 +114,11 @@ export function layOutSteps(
       steps.findLastIndex((step) => step.events[0]! <= event),
     );
   const bottom = top + page.diagramHeight;
+  const letters = spaceTimeLetters(recording, part.letters);
+  const lettersUntil = (last: number): string => lettersSvg(letters.filter(({ event }) => event <= last));
   const pastSvg = (last: number, showsOutcome: boolean, highlighted?: StepHighlight): string =>
-    layersOf((target) => drawPast(recording, target, { last, showsOutcome, bottom }), highlighted).join('');
+    layersOf((target) => drawPast(recording, target, { last, showsOutcome, bottom }), highlighted).join('') +
+    lettersUntil(last);
   return {
     scene,
     widthPx: page.diagramWidth,
@@ -128,7 +133,10 @@ export function layOutSteps(
     stepOfRing: (result) => stepOf(endingEventOf({ scene, axis }, result)),
     draw(k, highlighted, showsResult = false) {
       if (k === steps.length - 1)
-        return layersOf((target) => drawWholeRun(finishedRun(), target), highlighted).join('');
+        return (
+          layersOf((target) => drawWholeRun(finishedRun(), target), highlighted).join('') +
+          lettersSvg(spaceTimeLetters(finishedRun(), part.letters))
+        );
       const { last } = steps[k]!;
       return pastSvg(last, showsResult, highlighted);
     },
@@ -137,10 +145,11 @@ export function layOutSteps(
       const instant = instantOf(axis, frame);
       const showsOutcome = showsResult && hasReachedResult(scene, instant.last);
       const past = { last: instant.last, showsOutcome, bottom, instant };
-      return layersOf((target) => drawPast(recording, target, past), highlighted, {
+      const layers = layersOf((target) => drawPast(recording, target, past), highlighted, {
         event: lastVisibleEvent(axis, instant.last),
         y: instant.nowY,
       });
+      return letters.length === 0 ? layers : [...layers, lettersUntil(instant.last)];
     },
     reachedEvent: (frame) => instantOf(axis, frame).last,
     heads(last) {

@@ -7,8 +7,8 @@ import { describeSpan } from '../../diagram/timeline/annotations';
 import { drawTimeline } from '../../diagram/timeline/draw';
 import type { DrawnTimeline } from '../../diagram/timeline/draw';
 import { FONT_PX, TIMELINE_LAYERS } from '../../diagram/timeline/frame';
-import type { Target, TimelineWindow } from '../../diagram/timeline/frame';
-import { layOutLanes } from '../../diagram/timeline/lane-layout';
+import type { Target, TimelineFrame, TimelineWindow } from '../../diagram/timeline/frame';
+import { AXIS_PX, layOutLanes } from '../../diagram/timeline/lane-layout';
 import { opensCompressed, timeScaleOf } from '../../diagram/timeline/time-scale';
 import type { TimeScale } from '../../diagram/timeline/time-scale';
 import { omittedText, overlapText } from '../../diagram/timeline/timeline';
@@ -18,13 +18,19 @@ import { oneLine } from '../../base/wording/text';
 import type { EventDetails, Trace } from '../../trace/trace';
 import { noteBadges } from './notes';
 import { MAX_SVG_NODES } from './options';
-import type { SvgOptions, SvgRows } from './options';
+import type { SvgLetter, SvgOptions, SvgRows } from './options';
 import { LEFT_PX } from './page';
 import { createStringLayer } from './string-layer';
 import type { StringLayer } from './string-layer';
 import { SPAN_PAGE_PX, pageText, writeSpanPage } from './span-page';
 import { px, xmlText } from './xml';
 import { displayName } from '../../trace/names';
+import { createShapeIndex, shapeOfExtent } from '../../diagram/layout/shapes';
+import { COST } from '../../diagram/placement/obstacles';
+import { pointOf } from '../../diagram/timeline/draw-marks';
+import { lettersSvg, placeLetter, positionsAround } from './letters';
+import type { PlacedLetter } from './letters';
+import { KIND } from '../../trace/trace';
 
 type StringLayers = { readonly [L in (typeof TIMELINE_LAYERS)[number]]: StringLayer };
 
@@ -51,7 +57,7 @@ export function* writeTimelineSvg(trace: Trace, timeline: Timeline, options: Svg
     return event < 0 || (x >= 0 && x <= widthPx && lanes.boxOf(trace.node[event]!) !== undefined);
   });
 
-  const { layers, crowded } = drawTimelineLayers(
+  const { layers, crowded, frame } = drawTimelineLayers(
     trace,
     { timeline, scale, lanes, left, widthPx, heightPx, notes: noteBadges(notes) },
     (target) => describeTarget(trace, timeline, target),
@@ -80,8 +86,29 @@ export function* writeTimelineSvg(trace: Trace, timeline: Timeline, options: Svg
     // The nested SVG clips whatever extends beyond the diagram.
     yield `<svg class="timeline" x="${headsPx}" y="${top}" width="${px(widthPx)}" height="${px(heightPx)}">\n`;
     for (const layer of TIMELINE_LAYERS) yield* layers[layer].svg();
-    yield '</svg>\n';
+    yield `${lettersSvg(timelineLetters(trace, frame, options.letters ?? []))}</svg>\n`;
   }
+}
+
+function timelineLetters(trace: Trace, frame: TimelineFrame, letters: readonly SvgLetter[]): PlacedLetter[] {
+  if (letters.length === 0) return [];
+  const obstacles = createShapeIndex(true);
+  for (const region of frame.regions) obstacles.add(shapeOfExtent(region), COST.mark);
+  const bounds = { left: 0, right: frame.widthPx, top: AXIS_PX, bottom: frame.heightPx };
+  return letters.flatMap((letter) => {
+    const point = pointOf(frame, arrivalOf(trace, frame.timeline, letter.event)) ?? pointOf(frame, letter.event);
+    return point === undefined ? [] : placeLetter(letter, positionsAround(point), obstacles, bounds);
+  });
+}
+
+/** Parallel calls start at one point, so the letter of a call is at its arrival. Returns -1 for another event. */
+function arrivalOf({ kind, partner, length }: Trace, { explanation }: Timeline, event: number): number {
+  const { spanOfEvent, spans } = explanation;
+  const span = spanOfEvent[event]!;
+  if ((spans.peerLane[span] ?? -1) < 0 || (kind[event] !== KIND.begin && kind[event] !== KIND.send)) return -1;
+  for (let send = event; send < length; send++)
+    if (kind[send] === KIND.send && spanOfEvent[send] === span) return partner[send]!;
+  return -1;
 }
 
 /** Draws a timeline into strings. `describe` returns the tooltip of a shape. */

@@ -16,7 +16,15 @@ import {
 import { indentOf, maxDepthOf, treeColumns } from '../../diagram/tree/tree-layout';
 import type { Explanation } from '../../trace/span-report/explanation';
 import { initialSelection } from '../../trace/span-report/selection';
-import { FOLD, firstFolds, outlineOf, positionOf, restoreFolds, visibleRows } from '../../trace/span-report/tree-folds';
+import {
+  FOLD,
+  firstFolds,
+  outlineOf,
+  positionOf,
+  restoreFolds,
+  unfoldAncestors,
+  visibleRows,
+} from '../../trace/span-report/tree-folds';
 import type { Unfolded } from '../../trace/span-report/tree-folds';
 import { treeRowsOf } from '../../trace/span-report/tree-rows';
 import type { TreeRows } from '../../trace/span-report/tree-rows';
@@ -24,10 +32,12 @@ import { rowOfSelection } from '../../trace/span-report/tree-targets';
 import { labelText, rowLabel, splitName } from '../../trace/span-report/tree-text';
 import type { RowLabel } from '../../trace/span-report/tree-text';
 import { noteBadges } from './notes';
-import type { SvgOptions, SvgRows } from './options';
+import type { SvgLetter, SvgOptions, SvgRows } from './options';
 import { LEFT_PX } from './page';
 import { SPAN_PAGE_PX, pageText, writeSpanPage } from './span-page';
 import { px, xmlText } from './xml';
+import { discWidthPx, lettersSvg } from './letters';
+import type { PlacedLetter } from './letters';
 
 /** A longer tree is limited to the rows around its selection. */
 const MAX_SVG_ROWS = 1500;
@@ -49,6 +59,7 @@ export interface TreePictureInput {
   readonly target: number;
   /** The note numbers of each event. */
   readonly badges: ReadonlyMap<number, string>;
+  readonly letters?: readonly SvgLetter[];
 }
 
 export interface TreePicture {
@@ -66,11 +77,15 @@ export function* writeTreeSvg(explanation: Explanation, options: SvgOptions): Ge
   const width = options.pagePx ?? SPAN_PAGE_PX;
   const notes = (options.notes ?? []).filter(({ event }) => event < 0 || rowOfEvent(rows, event) >= 0);
   const stepRow = rowOfEvent(rows, options.step ?? -1);
+  const unfolded = saved === undefined ? firstFolds(rows) : restoreFolds(rows, saved);
+  const letters = (options.letters ?? []).filter(({ event }) => rowOfEvent(rows, event) >= 0);
+  for (const { event } of letters) unfoldAncestors(rows, unfolded, rowOfEvent(rows, event));
   const { svg, heightPx, omission } = drawTree({
     rows,
-    unfolded: saved === undefined ? firstFolds(rows) : restoreFolds(rows, saved),
+    unfolded,
+    letters,
     widthPx: width - 2 * LEFT_PX,
-    maxRows: MAX_SVG_ROWS,
+    maxRows: options.tree?.maxRows ?? MAX_SVG_ROWS,
     target: stepRow >= 0 ? stepRow : rowOfSelection(rows, initialSelection(explanation)),
     badges: noteBadges(notes),
   });
@@ -81,7 +96,15 @@ export function* writeTreeSvg(explanation: Explanation, options: SvgOptions): Ge
   ]);
 }
 
-export function drawTree({ rows, unfolded, widthPx, maxRows, target, badges }: TreePictureInput): TreePicture {
+export function drawTree({
+  rows,
+  unfolded,
+  widthPx,
+  maxRows,
+  target,
+  badges,
+  letters = [],
+}: TreePictureInput): TreePicture {
   const visible = visibleRows(rows, unfolded);
   const position = Math.max(0, positionOf(rows, visible, target));
   const from = Math.max(0, Math.min(position - Math.floor(maxRows / 2), visible.length - maxRows));
@@ -107,10 +130,15 @@ export function drawTree({ rows, unfolded, widthPx, maxRows, target, badges }: T
     const chevron = unfolded[row] === FOLD.open ? `M${left + 3} 9l4 4l4 -4` : `M${left + 5} 7l4 4l-4 4`;
     const hiddenTime = hiddenTimeShapes(rows, row, unfolded[row] === FOLD.open, scale);
     const shapes = [...hiddenTime, ...barShapes(rows, row, scale), ...(path.get(row) ?? [])];
+    const discs = discsFrom(
+      left + TWISTIE_PX,
+      letters.filter(({ event }) => rowOfEvent(rows, event) === row),
+    );
     parts.push(
       `<g transform="translate(0 ${HEAD_PX + k * TREE_ROW_PX})"><title>${xmlText(labelText(label))}</title>`,
       rows.childCount[row] === 0 ? '' : `<path class="span-bracket" d="${chevron}"/>`,
-      nameText(label, notes.get(row) ?? '', left + TWISTIE_PX, namesPx),
+      nameText(label, notes.get(row) ?? '', discs.right, namesPx),
+      discs.svg,
       pageText('span-text', label.duration, barsX - GAP_PX, BASELINE_PX, 'end'),
       ...shapes.map(({ className, d }) => `<path class="${className}" transform="translate(${px(barsX)})" d="${d}"/>`),
       '</g>\n',
@@ -123,6 +151,17 @@ export function drawTree({ rows, unfolded, widthPx, maxRows, target, badges }: T
     targetPx: HEAD_PX + (position - from) * TREE_ROW_PX,
     omission: drawn.length < visible.length ? range : '',
   };
+}
+
+/** The letters of a span precede its name. */
+function discsFrom(left: number, letters: readonly SvgLetter[]): { readonly svg: string; readonly right: number } {
+  const placed: PlacedLetter[] = [];
+  let right = left;
+  for (const each of letters) {
+    placed.push({ ...each, x: right + discWidthPx(each.letter) / 2, y: TREE_ROW_PX / 2 });
+    right += discWidthPx(each.letter) + GAP_PX;
+  }
+  return { svg: lettersSvg(placed), right };
 }
 
 /** The name is truncated, so that the failure and the remarks after it stay whole. */
