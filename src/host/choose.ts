@@ -70,7 +70,8 @@ export const COMMAND_GROUPS: Readonly<Record<string, Group>> = {
     // The Markdown of a scenario has a block that only Faultline renders.
     const text = isFile ? ['copyLink', isScenario(view) ? 'insertRun' : 'copyMarkdown', 'exportNotes'] : [];
     const player = view.feed.run?.compared === undefined ? ['present', 'exportPlayer'] : [];
-    return ['exportPicture', 'copyPicture', 'copyMermaid', ...text, ...player];
+    const insertion = /^faultline\.(trace|recording|live)$/.test(view.viewType) ? ['insertRecording'] : [];
+    return ['exportPicture', 'copyPicture', 'copyMermaid', ...text, ...insertion, ...player];
   },
 };
 

@@ -172,6 +172,10 @@ export interface Note {
   readonly highlight?: Highlight | undefined;
   /** The author of a card. Any other note is the text of the scenario or of the document. */
   readonly byline?: string;
+  /** The letter of a document's remark. Its `html` starts with that letter. */
+  readonly letter?: string | undefined;
+  /** Set for a document's remark: the keys of the readers' notes that it replaces. */
+  readonly sources?: readonly string[];
   /** A `lead` is the document's text before the run. A `quotation` repeats a passage of another page. */
   readonly role?: 'lead' | 'quotation';
 }

@@ -7,7 +7,7 @@ import type { PinnedNote } from '../rpc/messages';
 import type { Draft } from '../scenario/edit/draft';
 import type { Trace } from '../trace/trace';
 import type { Experiments } from '../why/report';
-import type { InsertedRemark } from '../notes/user/inserted-remarks';
+import type { InsertedRemark } from '../notes/remarks/inserted-remarks';
 
 export interface LoadedRun {
   readonly trace: Trace;

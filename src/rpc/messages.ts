@@ -447,6 +447,7 @@ export type StepCommand =
   | 'exportPicture'
   | 'copyPicture'
   | 'copyMermaid'
+  | 'reportScene'
   | 'toggleGhost'
   | 'dragPartition'
   | 'nextDifference'

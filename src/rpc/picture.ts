@@ -75,8 +75,8 @@ export interface PictureEvents {
   readonly all?: EventBits;
 }
 
-/** The action to perform with the exported diagram. */
-export type PictureUse = 'save' | 'copyMermaid' | 'previewMermaid';
+/** The action to perform with the exported diagram. `report` responds to the command `reportScene`. */
+export type PictureUse = 'save' | 'copyMermaid' | 'previewMermaid' | 'report';
 
 /** A request to the webview to rasterize an SVG. */
 export interface RasterRequest {

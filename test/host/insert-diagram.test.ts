@@ -116,7 +116,7 @@ test('each item below a picture has its scenario among the first choices', async
   await open({ 'ddia.md': OUTLINE.replace('the server is down', 'the response was lost') });
   window.pickedRow = 1;
   await insertAt(/1\.png/, '');
-  expect(/Space-time diagram: .*/.exec(document.text)?.[0]).toContain('(reply-lost.faultline.svg)');
+  expect(/Space-time diagram: .*/.exec(document.text)?.[0]).toContain('(diagrams/reply-lost.faultline.svg)');
 });
 
 test('a scenario that is inserted twice quotes the passage of its upper diagram first', async () => {

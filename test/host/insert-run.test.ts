@@ -1,5 +1,5 @@
 /** Inserting, refreshing and moving the pictures of study notes, with the real extension in a fake window. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import MarkdownIt from 'markdown-it';
@@ -7,7 +7,6 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { lessonTextOf } from '../../src/notes/course/lessons';
 import { buildDeck } from '../../src/player/build-deck';
-import { find } from '../../src/trace/match';
 import { CLUB_QUESTIONS } from '../club-questions';
 import { cloneForEach, git, shareWork } from '../git-club';
 import { legacyBytes, legacyText } from '../legacy-bytes';
@@ -24,10 +23,11 @@ import { REPLY_LOST } from './walk/reader';
 
 const PASSAGE = '- A **lost reply** makes the client retry, although the server has done the work.';
 const NOTES = `# DDIA, chapter 8\n\n${PASSAGE}\n- Магазин списал деньги два раза.\n`;
-const PICTURE = 'reply-lost.faultline.svg';
+const PICTURE = 'diagrams/reply-lost.faultline.svg';
+const LETTERED = 'diagrams/reply-lost.ddia.faultline.svg';
 const RULE = lessonTextOf('reply-lost')!.ending.rule;
-const LABEL = '**Remark by Anna (step 1, before note 1, “alice sets “orders” to 1”):**';
-const END = '  > <!-- end -->\n';
+const LABEL = '**A · Anna:**';
+const END = '  > <!-- remark -->\n';
 const IGNORING = { '.git/HEAD': '', '.gitignore': 'private/\n' };
 const ROOT = '<svg xmlns="http://www.w3.org/2000/svg" height="621">\n';
 const MARKER = '<metadata id="faultline-scenario">faultline%3A/scenarios/ch8/reply-lost.scenario.yaml</metadata>\n';
@@ -104,7 +104,7 @@ test(
   'each kind of diagram has its own picture, which keeps its kind in a refresh and in a presentation',
   { tags: 'slow' },
   async () => {
-    const sequence = 'reply-lost-sequence.faultline.svg';
+    const sequence = 'diagrams/reply-lost-sequence.ddia.faultline.svg';
     const showTab = (tab: string) => settled(page().send({ type: 'viewChanged', view: { tab } }));
     await openLesson({ 'ddia.md': NOTES });
     await addRemark('My own remark');
@@ -115,14 +115,14 @@ test(
     const text = textOf('ddia.md');
     expect(text.match(/(?<=!\[)[^:]+/g)).toEqual(['Sequence diagram', 'Space-time diagram']);
     expect([RULE, 'My own remark'].map((quote) => text.split(quote).length - 1)).toEqual([1, 1]);
-    const pictures = { [sequence]: stored(sequence), [PICTURE]: stored(PICTURE) };
+    const pictures = { [sequence]: stored(sequence), [LETTERED]: stored(LETTERED) };
     expect(Object.values(pictures).map((svg) => svg.includes('seq-lifeline'))).toEqual([true, false]);
     expect(stored(sequence)).not.toContain('My own remark');
 
     await settled(window.disk.write(uriOf(sequence), stored(sequence).replaceAll('alice', 'outdated')));
     await openText('ddia.md');
     expect(await run('refreshDiagrams', uriOf('ddia.md'))).toBe(2);
-    expect([stored(sequence), stored(PICTURE)]).toEqual(Object.values(pictures));
+    expect([stored(sequence), stored(LETTERED)]).toEqual(Object.values(pictures));
     const { deck } = await buildDeck({ files: ['ddia.md'] }, memoryEnvironment({ 'ddia.md': text, ...pictures }));
     expect(deck.pages.flatMap(({ view }) => view ?? [])).toEqual(['sequence', 'space-time']);
   },
@@ -290,7 +290,7 @@ describe('insertion', { tags: 'slow' }, () => {
       await run('insertRun');
       expect(textAbove()).toMatch(/Глава 7\n\n### Plan$/);
       window.pickItem = () => undefined;
-      expect(await run('insertRun')).toEqual(uriOf('mine.faultline.svg'));
+      expect(await run('insertRun')).toEqual(uriOf('diagrams/mine.faultline.svg'));
     });
 
     test('stays above the final footnotes, and its other diagram follows it', async () => {
@@ -351,15 +351,11 @@ describe('insertion', { tags: 'slow' }, () => {
     });
   });
 
-  test('a remark names the number that its step has in the picture', async () => {
-    await openLesson({ 'ddia.md': NOTES });
-    const { trace } = await memoryEnvironment().loadRun('media/scenarios/ch8/reply-lost.scenario.yaml');
-    await run('addNote', { event: find(trace, { kind: 'lose' }), text: 'Lost' });
-    await run('addNote', { event: find(trace, { kind: 'return' }), text: 'Done' });
-    await run('insertRun');
-    const listed = stored(PICTURE).match(/class="page-number".*/g)!;
-    expect(listed[0]).toMatch(/>1<.*lost/);
-    expect(textOf('ddia.md').match(/\w+ note \d/g)).toEqual(['at note 1', `after note ${listed.length}`]);
+  test('a new picture goes beside the document if its other pictures are there', async () => {
+    await openLesson({ 'ddia.md': `${NOTES}\n![](old.faultline.svg)\n`, 'old.faultline.svg': ROOT + MARKER });
+    await addRemark('Lost');
+    expect(await run('insertRun')).toEqual(uriOf('reply-lost.ddia.faultline.svg'));
+    expect(stored('old.faultline.svg')).toBe(ROOT + MARKER);
   });
 
   test('one edit inserts the picture, the rule and only the own remarks, and nothing is inserted twice', async () => {
@@ -367,9 +363,9 @@ describe('insertion', { tags: 'slow' }, () => {
     const { quoted } = page();
     await addRemark('We had **this** lost reply in May.');
     await run('insertRun');
-    const added = `\n\n  ![Space-time diagram: Lost reply: the retry charges twice](${PICTURE})\n\n  > **Rule (Lost reply):** ${RULE}\n\n  > ${LABEL} We had **this** lost reply in May.\n${END}`;
+    const added = `\n\n  ![Space-time diagram: Lost reply: the retry charges twice](${LETTERED})\n\n  > **Rule (Lost reply):** ${RULE}\n\n  > ${LABEL} We had **this** lost reply in May.\n${END}`;
     await run('insertRun');
-    const withoutIds = (): string => textOf('ddia.md').replace(/(?<=<!-- end) \w+/g, '');
+    const withoutIds = (): string => textOf('ddia.md').replace(/(?<=<!-- remark) .*(?= -->)/g, '');
     expect([(await openText('ddia.md')).version, withoutIds()]).toEqual([2, NOTES.replace(PASSAGE, PASSAGE + added)]);
     expect(window.tabs.activeTabGroup.activeTab!.input.uri).toEqual(uriOf('ddia.md'));
     expect(page().quoted).toEqual({ ...quoted, isGuess: false });
@@ -394,7 +390,9 @@ describe('insertion', { tags: 'slow' }, () => {
     expect(ofLesson).toContain(PICTURE);
     expect([ofLesson, ofVariant].map((html) => html!.includes('Rule (Lost reply)'))).toEqual([true, false]);
     for (const text of [`<em>${verdict.text}</em>`, 'Now once.']) expect(ofVariant).toContain(text);
-    expect(stored(variants[0]!.replace('.scenario.yaml', '.faultline.svg'))).not.toContain('has its own notes');
+    expect(stored(`diagrams/${variants[0]!.replace('.scenario.yaml', '.ddia.faultline.svg')}`)).not.toContain(
+      'has its own notes',
+    );
     expect(page().whatIf).not.toBe('');
     expect(window.tabs.tabs).toHaveLength(2);
 
@@ -419,7 +417,7 @@ describe('insertion', { tags: 'slow' }, () => {
     const foreign = { 'study-notes.md': '# French\n', [PICTURE]: '<svg/>' };
     await openLesson(foreign);
     await run('insertRun');
-    expect(textOf('study-notes-2.md')).toContain('(reply-lost-2.faultline.svg)');
+    expect(textOf('study-notes-2.md')).toContain('(diagrams/reply-lost-2.faultline.svg)');
     for (const [name, text] of Object.entries(foreign)) expect(textOf(name)).toBe(text);
   });
 
@@ -450,7 +448,7 @@ describe('insertion', { tags: 'slow' }, () => {
     await run('insertRun');
     expect(window.alerts).toEqual(isRejected ? [expect.stringContaining('has no “×”. Save the file in UTF-8')] : []);
     expect(document.text).toEqual(isRejected ? NOTES : expect.stringContaining('2 &#215; `цена`'));
-    expect(namesWith('.svg')).toEqual(isRejected ? [] : [PICTURE]);
+    expect(namesWith('.svg')).toEqual(isRejected ? [] : [LETTERED.replace('ddia', 'ddia_txt')]);
   });
 
   test.each([
@@ -473,7 +471,7 @@ describe('insertion', { tags: 'slow' }, () => {
 
     await run('insertRun');
     const inserted = document.text;
-    expect(inserted.replace(/\s+!\[.*повтор\s+> <!-- end \w+ -->\r?\n/s, '')).toBe(before);
+    expect(inserted.replace(/\s+!\[.*повтор\s+> <!-- remark [^>]*>\r?\n/s, '')).toBe(before);
     expect(new Set(inserted.match(/\r?\n/g)).size).toBe(1);
     expect(new MarkdownIt().render(inserted)).toContain('Ответ → повтор');
     if (kind !== 'unsaved') await settled(document.save());
@@ -482,9 +480,10 @@ describe('insertion', { tags: 'slow' }, () => {
 
     const beside = (path: string): string => posix.join(name, '..', path);
     const moved = beside(`book/${posix.basename(name)}`);
-    await move(beside(PICTURE), beside(`my img/${PICTURE}`));
+    const [picture] = /diagrams\S+svg/.exec(inserted)!;
+    await move(beside(picture), beside(`my img/${picture}`));
     await move(name, moved);
-    const expected = inserted.replace(PICTURE, `../my%20img/${PICTURE}`);
+    const expected = inserted.replace(picture, `../my%20img/${picture}`);
     expect(textOf(moved)).toBe(expected);
     const onDisk = isLegacy ? legacyText(fromStored(stored(moved))) : stored(moved);
     expect(onDisk).toBe(kind === 'unsaved' ? original : expected);
@@ -567,10 +566,11 @@ describe('stored pictures', { tags: 'slow' }, () => {
       await addRemark(`${member} on the what-if`);
       await run('insertRun');
       expect(await run('refreshDiagrams', (await openText(`${member}.md`)).uri)).toBe(2);
+      mkdirSync(join(clones[k]!, 'diagrams'));
       for (const name of namesWith('')) writeFileSync(join(clones[k]!, name), textOf(name));
     }
     shareWork(clones);
-    expect(git(clones[0]!, 'ls-files').match(/\.svg$/gm)).toHaveLength(2);
+    expect(git(clones[0]!, 'ls-files').match(/\.svg$/gm)).toHaveLength(4);
     expect(readFileSync(join(clones[0]!, 'boris.md'), 'utf8').match(/boris on the/g)).toHaveLength(2);
   });
 });

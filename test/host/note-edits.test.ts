@@ -140,25 +140,28 @@ test.each([
   expect(window.disk.read(uri)).toContain(`title: ${JSON.stringify(title)}`);
 });
 
-test('a remark with the old label is skipped, and needs a question once it is edited', async () => {
-  const document = await openFile('ddia.md', NOTES);
-  await insert(SECRET);
-  await edit(document, / \(step .*\)(?=:)|\n.*<!--.*/g, '');
-  window.state.delete('faultline.insertedRemarks');
-  const old = document.text;
-  expect([await insert(), document.text]).toEqual([[], old]);
-  await edit(document, 'Acme', 'X');
-  expect(await insert()).toEqual([QUESTION]);
-});
+test.each(['Remark by Anna', 'Remark by Anna (step 1, before note 1, “alice sets “orders” to 1”)'])(
+  'the old label %s is skipped, and needs a question once it is edited',
+  async (label) => {
+    const document = await openFile('ddia.md', NOTES);
+    await insert(SECRET);
+    await edit(document, /A · Anna(.*)\n.*<!--.*/, `${label}$1`);
+    window.state.delete('faultline.insertedRemarks');
+    const old = document.text;
+    expect([await insert(), document.text]).toEqual([[], old]);
+    await edit(document, 'Acme', 'X');
+    expect(await insert()).toEqual([QUESTION]);
+  },
+);
 
-test('the same text at another step needs no question, but a deleted remark and a shared step do', async () => {
+test('the same text at another step needs no question, but a deleted remark does', async () => {
   const document = await openFile('ddia.md', NOTES);
   expect([await insert('Why?', 14), await insert('Why?', 3)]).toEqual([[], []]);
-  expect(new Set(document.text.match(/\(step \d+/g)).size).toBe(2);
-  await edit(document, /.*Why\?\n/, '');
+  expect(new Set(document.text.match(/[A-Z] · /g)).size).toBe(2);
+  await edit(document, /.*Why\?\n.*\n/, '');
   expect(await insert()).toEqual([QUESTION]);
   expect(document.text.match(/Why\?/g)).toHaveLength(1);
-  expect(await insert('And this?', 2)).toEqual([QUESTION, QUESTION]);
+  expect(await insert('And this?', 2)).toEqual([QUESTION]);
 });
 
 test('two insertions are separate paragraphs after a merge that keeps both, and are presented once', async () => {
@@ -176,9 +179,9 @@ test('two insertions are separate paragraphs after a merge that keeps both, and 
     cwd: folder,
     encoding: 'utf8',
   });
-  expect(new MarkdownIt({ html: true }).render(stdout).match(/<p><strong>Remark by.*<\/p>/g)).toHaveLength(2);
+  expect(new MarkdownIt({ html: true }).render(stdout).match(/<p><strong>A · .*<\/p>/g)).toHaveLength(2);
   // Releases up to 0.10.0 wrote no comment.
-  for (const merged of [stdout, stdout.replace(/.*<!--.*\n/g, '')]) {
+  for (const merged of [stdout, stdout.replace(/.*<!--.*\n/g, '').replaceAll('A · ', 'Remark by ')]) {
     await edit(document, /.*/s, merged);
     expect([await insert(), document.text]).toEqual([[], merged]);
     await run('present', document.uri);

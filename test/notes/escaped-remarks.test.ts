@@ -1,8 +1,18 @@
 /** An inserted remark in a renderer that accepts HTML, such as GitHub's. */
 import MarkdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
-import { remarkQuote } from '../../src/notes/markdown/inserted-quotes';
-import { remarkStatuses } from '../../src/notes/user/inserted-remarks';
+import { remarkQuote } from '../../src/notes/remarks/remark';
+import { remarksIn } from '../../src/notes/remarks/inserted-remarks';
+import { remarkStatuses } from '../../src/notes/remarks/remark-status';
+
+const REMARK = {
+  author: 'Anna',
+  isOwn: true,
+  event: -1,
+  address: 'The whole run',
+  location: 'whole run',
+  description: undefined,
+};
 
 test.each([
   ['A List<Order> and `List<Order>`', 'A List&lt;Order&gt; and <code>List&lt;Order&gt;</code>'],
@@ -13,10 +23,10 @@ test.each([
   ['<b>bold</b><br><!-- hidden -->', '<b>bold</b><br><!-- hidden -->'],
   ['[a](<my file>) <https://example.com>', '<a href="my%20file">a</a> <a href="https://example.com">'],
 ])('%j keeps its text', (remark, html) => {
-  expect(new MarkdownIt({ html: true }).render(remarkQuote('Anna', remark))).toContain(html);
+  expect(new MarkdownIt({ html: true }).render(remarkQuote({ ...REMARK, text: remark }, '3fa2c1'))).toContain(html);
 });
 
 test('an unescaped remark of an earlier release is not inserted again', () => {
-  const remark = { author: 'Anna', text: 'A List<Order>.', location: 'whole run' };
-  expect(remarkStatuses([remark], '> **Remark by Anna (whole run):** A List<Order>.', [])[0]!.isPresent).toBe(true);
+  const inserted = { ...remarksIn('> **Remark by Anna (whole run):** A List<Order>.')[0]!, event: -1 };
+  expect(remarkStatuses([{ ...REMARK, text: 'A List<Order>.' }], [inserted])[0]!.isPresent).toBe(true);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { remarksIn } from '../../src/notes/user/inserted-remarks';
+import { remarksIn } from '../../src/notes/remarks/inserted-remarks';
 import type { ReaderNote } from '../../src/notes/user/notes-file';
-import { privateCopies } from '../../src/notes/user/private-copies';
+import { privateCopies } from '../../src/notes/remarks/private-copies';
 
 const PRIVATE_NOTE = { author: 'Anna', heading: 'The reply is lost.', text: 'Our billing had this bug.' } as ReaderNote;
 

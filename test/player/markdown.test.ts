@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { pictureMarkdown, withScenarioMarker } from '../../src/notes/user/inserted-picture';
+import { pictureMarkdown } from '../../src/notes/user/inserted-picture';
 import { buildDeck } from '../../src/player/build-deck';
 import { root } from '../bundled';
 import { memoryEnvironment } from './environment';
@@ -10,7 +10,7 @@ import { memoryEnvironment } from './environment';
 const PLAIN = 'faultline: 1\ntitle: Plain\nmodel: request-reply\n';
 const FILES = {
   'club/p.scenario.yaml': PLAIN,
-  'club/p.faultline.svg': withScenarioMarker('<svg x="0"></svg>', 'p.scenario.yaml'),
+  'club/p.faultline.svg': '<svg x="0">\n<metadata id="faultline-scenario">p.scenario.yaml</metadata></svg>',
   'club/own.png': 'PNG',
 };
 const PICTURE = pictureMarkdown('p.faultline.svg', 'Plain');

@@ -55,6 +55,8 @@ export function runCommand(
       return exporter.exportView('save');
     case 'copyPicture':
       return exporter.exportView('copy');
+    case 'reportScene':
+      return exporter.exportView('report');
     case 'copyMermaid':
       return exporter.exportView('copyMermaid');
     case 'find':

@@ -3,7 +3,7 @@
  * files through “Open With…”.
  */
 import { Disposable, commands, languages, window } from 'vscode';
-import type { CustomDocument, CustomReadonlyEditorProvider, ExtensionContext, Uri } from 'vscode';
+import type { CancellationToken, CustomDocument, CustomReadonlyEditorProvider, ExtensionContext, Uri } from 'vscode';
 import { nameOf } from '../files';
 import { DIAGNOSTIC_SOURCE } from '../documents/diagnostics';
 import type { Host } from '../host';
@@ -12,7 +12,7 @@ import { problemReporter, watchDocument } from '../recording/joined-logs';
 import { openLayouts } from '../recording/layouts';
 import { RECORDING_EDITOR, TRACE_EDITOR } from '../open';
 import { openTrace } from '../recording/open-trace';
-import type { OpenTrace } from '../recording/open-trace';
+import type { OpenTrace, TraceSource } from '../recording/open-trace';
 import { registerPatternLanguage } from '../recording/pattern-language';
 import { contentOf } from '../recording/trace-content';
 import type { OpenFile } from '../recording/trace-file';
@@ -27,6 +27,8 @@ interface TraceDocument extends CustomDocument {
 
 export interface TraceEditors extends Disposable {
   find(uri: Uri): OpenTrace | undefined;
+  /** Loads a file without an editor, a prompt or diagnostics. */
+  readonly load: (uri: Uri, cancellation: CancellationToken) => OpenTrace;
   /** Fires with the file's URI after each load. */
   readonly read: Signal<Uri>;
 }
@@ -45,21 +47,25 @@ export function registerTraceEditors(
   const documents = new Set<TraceDocument>();
   const read = newSignal<Uri>();
 
+  const sourceOf = (uri: Uri): Omit<TraceSource, 'promptLayout' | 'onLoadStart' | 'onRead'> => ({
+    path: uri.path,
+    opensWhole: true,
+    bytes: () => contentOf(uri, host.onError, openFile),
+    patterns: async () => (await import('../recording/pattern-files')).readPatternFiles(uri),
+    layout: () => layouts.of(uri),
+    onError: host.onError,
+  });
+
   const open = (uri: Uri): TraceDocument => {
     const reportProblems = problemReporter(uri, diagnostics);
     const trace = openTrace({
-      path: uri.path,
-      opensWhole: true,
-      bytes: () => contentOf(uri, host.onError, openFile),
-      patterns: async () => (await import('../recording/pattern-files')).readPatternFiles(uri),
-      layout: () => layouts.of(uri),
+      ...sourceOf(uri),
       promptLayout: (firstLine) => layouts.prompt(uri, firstLine),
       onLoadStart(done, fraction, stop) {
         notifyIfLong(`Reading ${nameOf(uri)}`, done, stop, fraction).catch(host.onError);
         done.then(() => read.fire(uri), host.onError);
       },
       onRead: reportProblems,
-      onError: host.onError,
     });
     const watcher = watch(uri, () => trace.reload());
     const document: TraceDocument = {
@@ -101,6 +107,13 @@ export function registerTraceEditors(
   registered.push(registerPatternLanguage(host), registerMermaidPreviews());
   return {
     read,
+    load: (uri, cancellation) =>
+      openTrace({
+        ...sourceOf(uri),
+        promptLayout: async () => undefined,
+        onLoadStart: (_done, _fraction, stop) => void cancellation.onCancellationRequested(stop),
+        onRead: () => {},
+      }),
     find: (uri) => [...documents].find((document) => document.uri.toString() === uri.toString())?.trace,
     dispose: () => Disposable.from(diagnostics, ...registered).dispose(),
   };

@@ -27,6 +27,7 @@ import { requestHandlers } from './view-requests';
 import type { PageState } from './view-requests';
 import type { ViewSource } from './view-source';
 import { forgetOrigin } from '../notes/study/study-origins';
+import { receiveScene } from '../view/shown-scene';
 
 /** Loads the page into the panel and streams the feed to it until the panel closes. */
 export function openView(host: Host, panel: WebviewPanel, source: ViewSource): View {
@@ -162,7 +163,8 @@ export function openViewInSlot(host: Host, slot: Slot, source: ViewSource): View
       },
       whatIf: async ({ what }) => changes?.onWhatIf(view, what),
       showExperiment: async ({ experiment }) => changes?.showExperiment(view, experiment),
-      picture: async ({ use, scene }) => (await pictures()).start(shown(scene.run), use, scene),
+      picture: async ({ use, scene }) =>
+        use === 'report' ? receiveScene(view, scene) : (await pictures()).start(shown(scene.run), use, scene),
       raster: ({ answer }) => pictureExport?.answer(answer),
       copied: ({ problem }) =>
         void (problem === undefined

@@ -12,6 +12,7 @@ import { openRun } from '../documents/open-run';
 import type { LiveRun } from '../view/feed';
 import { publishedNotes } from './publication';
 import { withoutOtherParts } from '../../trace/file-parts';
+import { withoutSources } from '../../notes/remarks/remark-status';
 
 const WHAT_IF = 'A what-if in a presentation is not saved, so it cannot have notes. Undo it, and press A again.';
 const NO_RUN = 'A note belongs to a run in a file. Go to a page with a scenario or a saved trace, and press A again.';
@@ -41,7 +42,17 @@ export function takeNotes(
 
   async function sendCards(): Promise<void> {
     for (const [page, { uri, run }] of annotated) {
-      const notes = playerNotes(withoutOtherParts(await publishedNotes(publication, uri, run), run.trace));
+      const remarks = deck.pages.find(({ id }) => id === page)?.run?.notes.filter((note) => note.sources) ?? [];
+      const published = withoutOtherParts(await publishedNotes(publication, uri, run), run.trace);
+      const notes = [
+        ...remarks,
+        ...playerNotes(
+          withoutSources(
+            published,
+            remarks.flatMap((note) => note.sources!),
+          ),
+        ),
+      ];
       const update: CardsUpdate = { page, cards: notes.filter(({ byline }) => byline !== undefined) };
       await panel.webview.postMessage(update);
     }

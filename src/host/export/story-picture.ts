@@ -5,7 +5,7 @@ import { titleOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { runName } from '../../notes/user/run-name';
 import { excerptSvg } from '../../formats/svg/excerpt';
-import type { SvgNote, SvgOptions } from '../../formats/svg/options';
+import type { SvgLetter, SvgTheme } from '../../formats/svg/options';
 import { storyOptions } from '../../formats/svg/story';
 import { writeSvg } from '../../formats/svg/write';
 import { plainNotes } from '../../notes/markdown/note-blocks';
@@ -14,8 +14,7 @@ import type { Host } from '../host';
 import type { PinnedNote } from '../../rpc/messages';
 import type { DiagramView } from '../../base/diagram-view';
 
-export interface StoryPicture {
-  readonly svg: string;
+export interface Story {
   readonly title: string;
   readonly trace: Trace;
   /** The notes of the scenario. */
@@ -28,47 +27,40 @@ const HOVER_WIDTH_PX = 560;
 /** A hover is 250 px high, and starts with a title. */
 const HOVER_HEIGHT_PX = 210;
 
-/**
- * Rejects with a message for the user if the scenario cannot run. A thumbnail has only the decisive steps; any other
- * picture lists the scenario's notes. Readers' notes are omitted, so every clone draws the same picture.
- */
-export async function drawStory(
-  uri: Uri,
-  host: Host,
-  view?: DiagramView,
-  thumbnail?: Pick<SvgOptions, 'theme'>,
-): Promise<StoryPicture> {
+/** Rejects with a message for the user if the scenario cannot run. */
+export async function runStory(uri: Uri, host: Host): Promise<Story> {
   const side = await openSide({ uri: uri.toString() }, { of: () => undefined }, host.onError);
   try {
     await side.settled();
     const { run } = side.feed;
     if (run === undefined || run.trace.length === 0) throw new Error('the scenario has errors or no events');
-    const { trace, notes: pinned } = run;
-    const story = storyOptions(
-      trace,
-      pinned.map(({ event }) => event),
-    );
-    const title = titleOf(trace) || runName(uri.path);
-    if (thumbnail)
-      return {
-        svg: excerptSvg(trace, { ...story, ...thumbnail, view, pagePx: HOVER_WIDTH_PX }, HOVER_HEIGHT_PX),
-        title,
-        trace,
-        notes: pinned,
-      };
-    const notes = numberedNotes(pinned);
-    return {
-      svg: [...writeSvg(trace, { ...story, view, pagePx: PAGE_PX, notes })].join(''),
-      title,
-      trace,
-      notes: pinned,
-    };
+    return { title: titleOf(run.trace) || runName(uri.path), trace: run.trace, notes: run.notes };
   } finally {
     side.dispose();
   }
 }
 
-/** Returns the notes that a picture lists, in the order of their numbers. */
-export function numberedNotes(pinned: readonly PinnedNote[]): SvgNote[] {
-  return plainNotes(pinned.filter((note) => !isLinkNote(note))).sort((a, b) => a.event - b.event);
+/** The picture lists the scenario's notes. Readers' notes are omitted, so every clone draws the same picture. */
+export function storySvg({ trace, notes: pinned }: Story, view: DiagramView, letters: readonly SvgLetter[]): string {
+  const story = storyOptions(
+    trace,
+    [...pinned, ...letters].map(({ event }) => event),
+  );
+  const notes = plainNotes(pinned.filter((note) => !isLinkNote(note))).sort((a, b) => a.event - b.event);
+  return [...writeSvg(trace, { ...story, view, pagePx: PAGE_PX, notes, letters })].join('');
+}
+
+/** A thumbnail has only the decisive steps. Rejects like `runStory`. */
+export async function drawThumbnail(
+  uri: Uri,
+  host: Host,
+  view: DiagramView | undefined,
+  { theme }: { readonly theme: SvgTheme },
+): Promise<{ readonly svg: string; readonly title: string }> {
+  const { title, trace, notes } = await runStory(uri, host);
+  const story = storyOptions(
+    trace,
+    notes.map(({ event }) => event),
+  );
+  return { title, svg: excerptSvg(trace, { ...story, theme, view, pagePx: HOVER_WIDTH_PX }, HOVER_HEIGHT_PX) };
 }

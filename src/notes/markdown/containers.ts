@@ -56,7 +56,7 @@ function indentAt(tokens: readonly Token[], lines: readonly string[], line: numb
   return ' '.repeat(column);
 }
 
-function missingCloser({ type, content, markup, map }: Token): string | undefined {
+export function missingCloser({ type, content, markup, map }: Token): string | undefined {
   if (type === 'html_block') return /^\s*<!--/.test(content) && !content.includes('-->') ? '-->' : undefined;
   if (type !== 'fence') return undefined;
   const contentLines = content.match(/[^\n]*\n|[^\n]+/g)?.length ?? 0;

@@ -1,6 +1,6 @@
 /**
- * The block quotes that are inserted below a picture: the lesson's rule and the reader's remarks. The bold label
- * identifies a quote, so the reader can edit its text or move it.
+ * The block quotes that are inserted below a picture: a lesson's rule, a recording's report and the readers' remarks.
+ * Its bold label or its comment identifies a quote, so the reader can edit its text or move it.
  */
 import type { Token } from 'markdown-it';
 import type { Block, PinnedNote } from '../../rpc/messages';
@@ -8,34 +8,47 @@ import { withEscapedPlaceholders } from './html-tags';
 import { inlineText } from './inline';
 import { parseMarkdown } from './markdown';
 import { markdownText } from './markdown-text';
-import { QUOTE_LABEL } from './quote-labels';
+import { QUOTE_LABEL, isRemarkComment } from './quote-labels';
 import { fingerprintOf } from '../../base/hash';
+import { missingCloser } from './containers';
+import { blockAt } from './repeated-blocks';
+import { withoutObsidianComments } from './obsidian-comments';
 
 /** `rule` is Markdown. */
 export function ruleQuote(lesson: string, rule: string): string {
   return quoteOf(`Rule (${markdownText(lesson)})`, rule);
 }
 
-/** `remark` is Markdown. */
-export function remarkQuote(author: string | undefined, remark: string, location?: string): string {
-  const label = author === undefined ? 'My remark' : `Remark by ${markdownText(author)}`;
+/** Returns a remark as releases up to 0.12.0 wrote it, without its location. `remark` is Markdown. */
+function oldRemarkQuote(author: string | undefined, remark: string): string {
   return quoteOf(
-    location === undefined ? label : `${label} (${markdownText(location).replaceAll('$', '\\$')})`,
+    author === undefined ? 'My remark' : `Remark by ${markdownText(author)}`,
     withEscapedPlaceholders(remark),
   );
 }
 
-/** Returns each quote that the readers' notes may have been inserted as, without a location. */
+/** Returns the visible Markdown of a note with its last block closed, so that a comment can follow in the next line. */
+export function remarkBody(note: string): string {
+  const text = withEscapedPlaceholders(withoutObsidianComments(note).text).trimEnd();
+  const last = parseMarkdown(text).at(-1);
+  const closer = last && missingCloser(last);
+  if (closer !== undefined) return `${text}\n${closer}`;
+  return last?.type === 'html_block' ? `${text}\n` : text;
+}
+
+/** Returns each quote as which an earlier release may have inserted the readers' notes, without a location. */
 export function remarkQuotesOf(notes: readonly PinnedNote[]): string[] {
   return notes.flatMap(({ text, author, isInNotesFile }) =>
-    isInNotesFile && text !== undefined ? [remarkQuote(author, text), remarkQuote(undefined, text)] : [],
+    isInNotesFile && text !== undefined ? [oldRemarkQuote(author, text), oldRemarkQuote(undefined, text)] : [],
   );
 }
 
 export function isInsertedQuoteAt(tokens: readonly Token[], at: number): boolean {
   if (tokens[at]?.type !== 'blockquote_open') return false;
   const source = tokens[at + 2]?.content ?? '';
-  return source.startsWith('**') && QUOTE_LABEL.test(source.slice(2));
+  if (source.startsWith('**') && QUOTE_LABEL.test(source.slice(2))) return true;
+  const { level } = tokens[at];
+  return blockAt(tokens, at).some((token) => token.level === level + 1 && isRemarkComment(token));
 }
 
 /** Takes the parsed content of a quote. */
@@ -55,10 +68,12 @@ export function hasRule(markdown: string, quote: string): boolean {
  */
 export function insertionText(blocks: readonly string[]): string {
   const text = blocks.join('\n\n');
-  return blocks.at(-1)!.startsWith('>') ? `${text}\n> <!-- end ${fingerprintOf(text)} -->` : text;
+  const needsComment = blocks.at(-1)!.startsWith('>') && !text.endsWith('-->');
+  return needsComment ? `${text}\n> <!-- end ${fingerprintOf(text)} -->` : text;
 }
 
-function quoteOf(label: string, text: string): string {
+/** `label` and `text` are Markdown. */
+export function quoteOf(label: string, text: string): string {
   // A list or a code block must start its own line.
   const separator = parseMarkdown(text)[0]?.type === 'paragraph_open' ? ' ' : '\n\n';
   const lines = `**${label}:**${separator}${text}`.split(/\r\n|[\r\n]/);

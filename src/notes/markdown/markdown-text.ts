@@ -8,6 +8,13 @@ export function markdownText(text: string): string {
   );
 }
 
+/** Also escapes an address, a mention and a formula, which GitHub would turn into a link or into math. */
+export function literalText(text: string): string {
+  return markdownText(text)
+    .trim()
+    .replace(/[$@]|:(?=\/\/)|(?<=\bwww)\./g, '\\$&');
+}
+
 /** Reverses `markdownText`, and the escapes that a Markdown formatter adds to other punctuation. */
 export function unescapedText(markdown: string): string {
   return markdown.replace(

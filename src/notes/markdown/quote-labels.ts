@@ -1,15 +1,24 @@
 /** Recognizes the labels of inserted quotes. It has no runtime imports, because the preview needs it on activation. */
 import type markdownIt from 'markdown-it';
-import type { StateBlock } from 'markdown-it';
+import type { StateBlock, Token } from 'markdown-it';
 
-export const QUOTE_LABEL = /^(?:Rule \(.+?\)|Remark by .+?|My remark(?: \(.+?\))?):/s;
+export const QUOTE_LABEL =
+  /^(?:(?:Rule|Report) \(.+?\)|[A-Z]{1,3}\s(?:·|&#183;)\s.+?|Remark by .+?|My remark(?: \(.+?\))?):/s;
 /** Matches the location at the end of a remark's label. Releases up to 0.10.0 wrote none. */
 export const REMARK_LOCATION = /\s\(((?:steps?\s\d|lane\s|whole\srun).{0,400}?)\)(?=:(?:\*\*|<\/|$))/s;
 export const END_MARKER = /^<!-- end [\da-f]+ -->\s*$/;
 
-const LABELLED_LINE = /^> ?\*\*(?:Rule \(|Remark by |My remark(?::| \())/;
-const PICTURE_LINE = /^!\[(?:Space-time|Sequence) diagram: /;
+const REMARK_COMMENT = /^\s*<!--\s*remark\s+(?:[A-Z]+\s+)?[\da-f]{6}/;
+const LABELLED_LINE = /^> ?\*\*(?:Rule \(|Report \(|Remark by |My remark(?::| \())/;
+const LETTERED_LINE = /^> ?\*\*[A-Z]{1,3} · /;
+const BOLD_LINE = /^> ?\*\*/;
+const LAST_LINE = /^> ?<!-- (?:end|remark) /;
+const PICTURE_LINE = /^!\[(?:Space-time diagram|Sequence diagram|Timeline|Span tree): /;
 const FENCE_LINE = /^>\s*(?:```|~~~)/;
+
+export function isRemarkComment({ type, content }: Token): boolean {
+  return type.startsWith('html_') && REMARK_COMMENT.test(content);
+}
 
 /**
  * A markdown-it plugin that ends an inserted quote where the next insertion starts. *Accept Both Changes* leaves no
@@ -17,7 +26,7 @@ const FENCE_LINE = /^>\s*(?:```|~~~)/;
  */
 export function separateInsertedQuotes(md: ReturnType<typeof markdownIt>): void {
   md.block.ruler.before('blockquote', 'faultline_quote', (state, start, end) => {
-    const next = LABELLED_LINE.test(lineAt(state, start)) ? nextInsertion(state, start, end) : undefined;
+    const next = BOLD_LINE.test(lineAt(state, start)) ? nextInsertion(state, start, end) : undefined;
     if (next === undefined) return false;
     // Older versions of the parser continue a paragraph up to `lineMax`.
     const { lineMax } = state;
@@ -29,10 +38,14 @@ export function separateInsertedQuotes(md: ReturnType<typeof markdownIt>): void 
 }
 
 function nextInsertion(state: StateBlock, start: number, end: number): number | undefined {
+  const hasOldLabel = LABELLED_LINE.test(lineAt(state, start));
   let isInCode = false;
   for (let line = start + 1; line < end; line++) {
     const text = lineAt(state, line);
-    if (!isInCode && (LABELLED_LINE.test(text) || PICTURE_LINE.test(text))) return line;
+    const followsComment = BOLD_LINE.test(text) && LAST_LINE.test(lineAt(state, line - 1));
+    const followsOld =
+      hasOldLabel && [LABELLED_LINE, LETTERED_LINE, PICTURE_LINE].some((pattern) => pattern.test(text));
+    if (!isInCode && (followsComment || followsOld)) return line;
     if (!text.startsWith('>')) break;
     if (FENCE_LINE.test(text)) isInCode = !isInCode;
   }

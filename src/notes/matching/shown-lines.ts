@@ -64,6 +64,8 @@ export function shownLines(body: string): ShownLines {
   const sources = markdown.split('\n');
   const parsed = parseMarkdown(markdown);
   parsed.forEach(numberLineBreaks);
+  // The comment that identifies a remark is not among the visible tokens.
+  const inserted = new Set(parsed.filter((_, at) => isInsertedQuoteAt(parsed, at)));
   const tokens = unfoldedTokens(parsed, context.closedTags);
   labelAlerts(tokens);
   const { ownerOf, citedBy } = linkFootnotes(tokens);
@@ -71,7 +73,7 @@ export function shownLines(body: string): ShownLines {
   const lines: ShownLine[] = [];
   for (let at = 0; at < tokens.length; at++) {
     const token = tokens[at]!;
-    if (isQuestionAt(tokens, at, context) || isInsertedQuoteAt(tokens, at)) at = closingIndex(tokens, at);
+    if (isQuestionAt(tokens, at, context) || inserted.has(token)) at = closingIndex(tokens, at);
     else if (token.type === 'tr_open') {
       const end = closingIndex(tokens, at);
       add(token, rowOf(token, tokens.slice(at, end)));

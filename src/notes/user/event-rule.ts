@@ -48,7 +48,8 @@ function ruleInAllBranches(whole: Trace, event: number): EventRule {
   return isUnique ? rule : { ...rule, branches: 'all' };
 }
 
-function fieldsOf(trace: Trace, event: number): EventRule {
+/** Returns the rule of an event without its ordinal. */
+export function fieldsOf(trace: Trace, event: number): EventRule {
   const kind = kindOf(trace, event);
   const detail = trace.detail(event) as { readonly [field: string]: unknown };
   const rule: { [field: string]: string } = {};

@@ -1,43 +1,101 @@
 /**
  * The format of a diagram that is inserted into Markdown: an ordinary image link to an SVG file. The file names its
- * scenario in a metadata element, which also proves that Faultline wrote it.
+ * source in a metadata element, which also proves that Faultline wrote it.
  */
-import { linkPath, markdownText } from '../markdown/markdown-text';
-import { parseMarkdown } from '../markdown/markdown';
-import { decodePath, picturePath } from './picture-path';
+import { linkPath, literalText } from '../markdown/markdown-text';
+import { fingerprintOf } from '../../base/hash';
+import { runName } from './run-name';
+import { decodePath } from './picture-path';
 import { diagramName } from '../../base/diagram-view';
 import type { DiagramView } from '../../base/diagram-view';
 
+export type PictureKind = DiagramView | 'timeline' | 'tree';
+
+export interface PictureMarker {
+  readonly source: 'scenario' | 'recording';
+  /** The path of the source, as in a link. It is '' for a recording that is private or has no file. */
+  readonly path: string;
+  readonly kind: PictureKind;
+  /** The key by which a remark names its run. It stays when the source is renamed. */
+  readonly run: string;
+  /** The fingerprint of the letters with their events, or '' if there are none. */
+  readonly letters: string;
+  /** The part and the view of a recording, as JSON. */
+  readonly settings: string;
+}
+
 /** A merge can put conflict markers and further start tags before the marker. */
-const MARKER = /^(?:(?:<svg [^>\n]*>|[<=>|]{7}.*)\n)+<metadata id="faultline-scenario">([^<]*)<\/metadata>/;
-/** Follows the scenario. A picture without it is a space-time diagram. */
-const SEQUENCE_MARKER = '<metadata id="faultline-view">sequence</metadata>';
+const MARKER =
+  /^(?:(?:<svg [^>\n]*>|[<=>|]{7}.*)\r?\n)+<metadata id="faultline-(scenario|recording)">([^<]*)<\/metadata>/;
+const KIND_NAMES: { readonly [K in PictureKind]: string } = {
+  'space-time': diagramName('space-time'),
+  sequence: diagramName('sequence'),
+  timeline: 'Timeline',
+  tree: 'Span tree',
+};
 const CONFLICT_MARKER = /^(?:<{7}|>{7})/m;
 const ROOT_TAG = /^<svg xmlns=/gm;
 /** Matches the text before the first colon of a numbered note. */
 const NOTE_PREFIX = /<\/text><text class="page-note"[^>]*>([^<:]+): /g;
 const BYLINE = /^(?:Reader’s note|\S+|\p{Lu}\S*(?: \p{Lu}\S*)*)$/u;
 
-/** Adds the marker to an exported SVG. `scenario` is a path as in a link. */
-export function withScenarioMarker(svg: string, scenario: string, view?: DiagramView): string {
+/** Adds the marker to an exported SVG. Defaults are omitted, so a picture without letters is as in earlier releases. */
+export function withMarker(svg: string, { source, path, kind, run, letters, settings }: PictureMarker): string {
+  const fields = {
+    view: kind === 'space-time' ? '' : kind,
+    run: run === defaultRunKey(path) ? '' : run,
+    letters,
+    settings,
+  };
+  const elements = Object.entries(fields).map(([name, value]) => (value === '' ? '' : metadata(name, value)));
   const end = svg.indexOf('>') + 1;
-  const viewMarker = view === 'sequence' ? SEQUENCE_MARKER : '';
-  return `${svg.slice(0, end)}\n<metadata id="faultline-scenario">${linkPath(scenario)}</metadata>${viewMarker}${svg.slice(end)}`;
+  return `${svg.slice(0, end)}\n${metadata(source, path)}${elements.join('')}${svg.slice(end)}`;
 }
 
-/** Replaces the scenario of a picture that has a marker, and keeps every other character. */
-export function withMovedScenario(svg: string, scenario: string): string {
-  return svg.replace(/(?<=<metadata id="faultline-scenario">)[^<]*/, () => linkPath(scenario));
+/** Replaces the source of a picture that has a marker, and keeps its drawing and the key of its run. */
+export function withMovedSource(svg: string, path: string): string {
+  const { source, run } = markerOf(svg)!;
+  const key = run === defaultRunKey(path) ? '' : metadata('run', run);
+  const unkeyed = svg.replace(metadata('run', run), '');
+  return unkeyed.replace(
+    /<metadata [^<]*<\/metadata>(<metadata id="faultline-view">\w*<\/metadata>)?/,
+    (_, view: string = '') => metadata(source, path) + view + key,
+  );
 }
 
-/** Returns the scenario of a picture, or undefined if Faultline did not write it. */
+/** Returns undefined if Faultline did not write the picture. */
+export function markerOf(svg: string): PictureMarker | undefined {
+  const [, source, encoded = ''] = MARKER.exec(svg.slice(0, 4_000)) ?? [];
+  const path = decodePath(encoded);
+  if (path === undefined || (source !== 'recording' && !path.endsWith('.scenario.yaml'))) return undefined;
+  const field = (name: string): string =>
+    decodePath(new RegExp(`<metadata id="faultline-${name}">([^<]*)`).exec(svg)?.[1] ?? '') ?? '';
+  return {
+    source: source === 'recording' ? source : 'scenario',
+    path,
+    kind: Object.hasOwn(KIND_NAMES, field('view')) ? (field('view') as PictureKind) : 'space-time',
+    run: /^[\da-f]{6}$/.test(field('run')) ? field('run') : defaultRunKey(path),
+    letters: field('letters'),
+    settings: field('settings'),
+  };
+}
+
+/** Returns the key of a run whose picture stores none. */
+export function defaultRunKey(path: string): string {
+  return fingerprintOf(runName(path).normalize());
+}
+
 export function scenarioOfPicture(svg: string): string | undefined {
-  const path = decodePath(MARKER.exec(svg.slice(0, 4_000).replaceAll('\r\n', '\n'))?.[1] ?? '');
-  return path?.endsWith('.scenario.yaml') === true ? path : undefined;
+  const marker = markerOf(svg);
+  return marker?.source === 'scenario' ? marker.path : undefined;
 }
 
-export function viewOfPicture(svg: string): DiagramView {
-  return svg.includes(SEQUENCE_MARKER) ? 'sequence' : 'space-time';
+export function viewOfKind(kind: PictureKind | undefined): DiagramView {
+  return kind === 'sequence' ? kind : 'space-time';
+}
+
+function metadata(name: string, value: string): string {
+  return `<metadata id="faultline-${name}">${linkPath(value)}</metadata>`;
 }
 
 /** Whether a picture has conflict markers, or both sides of a conflict. */
@@ -56,26 +114,16 @@ export function losesReaderNotes(before: string, after: string, authors: readonl
 }
 
 /** Returns the image link and its caption as two paragraphs. An empty caption is omitted. */
-export function pictureMarkdown(path: string, title: string, caption = title, view?: DiagramView): string {
-  const image = `![${diagramName(view)}: ${literalText(title)}](${linkPath(path)})`;
+export function pictureMarkdown(
+  path: string,
+  title: string,
+  caption = title,
+  kind: PictureKind = 'space-time',
+): string {
+  const image = `![${KIND_NAMES[kind]}: ${literalText(title)}](${linkPath(path)})`;
   return caption === '' ? image : `${image}\n\n${captionMarkdown(caption)}`;
 }
 
 export function captionMarkdown(caption: string): string {
   return `*${literalText(caption)}*`;
-}
-
-/** GitHub would turn an address or a formula into a link or into math. */
-function literalText(text: string): string {
-  return markdownText(text)
-    .trim()
-    .replace(/[$@]|:(?=\/\/)|(?<=\bwww)\./g, '\\$&');
-}
-
-/** Returns the distinct paths of the inserted diagrams of a document. */
-export function picturesIn(markdown: string): string[] {
-  const images = parseMarkdown(markdown)
-    .flatMap(({ children }) => children ?? [])
-    .filter(({ type }) => type === 'image');
-  return [...new Set(images.flatMap((image) => picturePath(String(image.attrGet('src') ?? '')) ?? []))];
 }

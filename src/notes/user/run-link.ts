@@ -7,6 +7,8 @@ const RECORDING_FILE = /\.(?:jsonl?|ndjson|har|edn|pb|gz|zst|log|shiviz|txt|out|
 export const MAX_LINK_CHARS = 2_000;
 
 export function isRunLink(path: string, fragment: string): boolean {
+  // An inserted recording can be a folder, or a file with any extension.
+  if (path !== '' && /^step=0(?:&|$)/.test(fragment)) return true;
   return RUN_FILE.test(path) || (RECORDING_FILE.test(path) && /^(?:step|event|time)=/.test(fragment));
 }
 

@@ -185,7 +185,7 @@ interface PrintedRun extends OpenRun, Pick<Page, 'view'> {
 
 function printedRun(run: Run, view: Page['view'], notes = listedNotesOf(run)): PrintedRun {
   const drawn = new Set(run.events);
-  const numbered = notes.filter(({ event }) => drawn.has(event));
+  const numbered = notes.filter(({ event, letter }) => drawn.has(event) && letter === undefined);
   return { ...openRun(run, WIDTH_PX, { notes: badgeNotes(numbered) }), view, numbered };
 }
 

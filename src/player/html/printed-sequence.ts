@@ -11,6 +11,7 @@ import { causeHighlight } from '../../trace/highlight';
 import type { Html } from '../deck';
 import type { OpenRun } from '../run/open-run';
 import { openSequence } from '../run/open-sequence';
+import { letterNodes } from '../../formats/svg/letters';
 
 /** The largest diagram that is legible beside its notes. */
 const MAX_COLUMN = { widthPx: 560, heightPx: 900 };
@@ -27,7 +28,7 @@ interface Sheet {
 }
 
 export function sequenceHtml(name: string, open: OpenRun, columnPx: number, notes: readonly SvgNote[]): Html {
-  const { whole, highlightIn, badgesOf } = openSequence(open);
+  const { whole, highlightIn, badgesOf, lettersIn } = openSequence(open);
   const narrow = layOutSequence(whole, { widthPx: columnPx });
   const fitsColumn = narrow.widthPx <= MAX_COLUMN.widthPx && narrow.heightPx <= MAX_COLUMN.heightPx;
   const isWide = !fitsColumn || open.run.authored !== undefined;
@@ -35,10 +36,12 @@ export function sequenceHtml(name: string, open: OpenRun, columnPx: number, note
   const cause = open.point === undefined ? undefined : causeHighlight(shownSentence(open.scene)!);
   const step = { highlight: cause && highlightIn(whole, cause), isEnding: cause !== undefined };
   const badges = badgesOf(notes);
+  const letters = lettersIn(layout, Infinity, badges);
   const sheets = sheetsOf(layout, isWide ? SHEET_RATIO * layout.widthPx : Infinity);
   const pictures = sheets.map((sheet, k) => {
     const ownBadges = badges.filter(({ row }) => row >= sheet.from && row < sheet.to);
     const nodes = drawSequence(layout, { ...step, badges: ownBadges });
+    nodes.splice(-1, 0, ...letterNodes(letters.filter(({ row }) => row >= sheet.from && row < sheet.to)));
     const label = k === 0 ? name : `${name}, continued`;
     const viewBox = `0 0 ${px(layout.widthPx)} ${px(layout.headsPx + sheet.bottom - sheet.top)}`;
     const className = isWide ? 'p-picture p-whole-width' : 'p-picture';

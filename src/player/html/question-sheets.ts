@@ -54,7 +54,9 @@ function cardHtml({ introduction, run, question, attribute = '' }: PrintedCard):
 }
 
 function pictureHtml(run: Run, question: Question): Html {
-  const { widthPx, heightPx, headsPx, heads, body } = questionPicture(run, question, PICTURE, 1);
+  // A card has no remarks, so it has no letters either.
+  const unlettered = { ...run, notes: run.notes.map((note) => ({ ...note, letter: undefined })) };
+  const { widthPx, heightPx, headsPx, heads, body } = questionPicture(unlettered, question, PICTURE, 1);
   const shownPx = Math.min(heightPx, MAX_PICTURE_PX);
   const [width, height] = [px(widthPx), px(shownPx)];
   const rows = `<svg y="${headsPx}" width="${width}" height="${height}" viewBox="0 ${px(heightPx - shownPx)} ${width} ${height}">${body}</svg>`;

@@ -40,8 +40,11 @@ import type { WrittenPrediction } from './written-questions';
 import { linkedRun } from '../workspace/moved-link';
 import { firstExecution } from '../run/executions';
 import { linkedEvent } from './linked-event';
-import { remarksIn } from '../../notes/user/inserted-remarks';
+import { remarksIn } from '../../notes/remarks/inserted-remarks';
 import { parseDiagramView } from '../../base/diagram-view';
+import { createRemarkCards } from './remark-cards';
+import type { RemarkCards } from './remark-cards';
+import { isRecordingLink } from '../../notes/remarks/recording-text';
 
 const NO_STEP = 'The prediction is not asked, because its event is outside the diagram.';
 const LINK_ADVICE = 'To show its diagram, put the link in its own paragraph.';
@@ -59,6 +62,7 @@ interface Document extends Pick<MarkdownSource, 'linesOf'> {
   readonly pending: AddedDiagram[];
   readonly addedCount: number;
   readonly quote: SlideQuoter;
+  readonly remarks: RemarkCards;
 }
 
 /** A run of a document. `address` is absent if its text is in the document. */
@@ -95,6 +99,11 @@ export async function addMarkdown(
     pending: [...added],
     addedCount: added.length,
     quote: await createSlideQuoter(environment, file, { markdown, linesOf }),
+    remarks: createRemarkCards(
+      { markdown, leaves, pictures, linesOf, includesLine },
+      { pictures, anchors },
+      (warning) => list.warnings.push(`${fileName}: ${warning}`),
+    ),
   };
   const name = fileName.replace(/\.\w+$/, '');
   for (const { block, message } of questionProblems(leaves))
@@ -115,7 +124,7 @@ function recordTextLinks(document: Document, leaves: readonly Leaf[], sections: 
   const handled = new Set([...references.map(runPathOf), ...predictions.map(({ path }) => path)]);
   // A malformed prediction has its own warning, and must keep its link.
   const malformed = new Set<Block>(questionProblems(leaves).map(({ block }) => block));
-  for (const { block } of leaves.filter((leaf) => !malformed.has(leaf.block))) {
+  for (const { block } of leaves.filter((leaf) => !malformed.has(leaf.block) && !isRecordingLink(leaf.block))) {
     for (const href of hrefsOf([block])) {
       const recording = plainRecordingLinkOf(href);
       const path = (recording ?? embeddedLinkOf(href))?.path;
@@ -159,9 +168,11 @@ async function addSection(document: Document, section: Section, sectionTitle: st
           ...documentNote(paragraphHtml(shownCaption)),
         ];
         const questions = own.map((prediction) => questionOf(document, prediction, loaded.trace));
-        await list.addRun(loaded, address, { ...range, notes, questions }, heading);
+        const { run, cards } = document.remarks.annotate(reference, loaded);
+        await list.addRun(run, address, { ...range, notes: [...notes, ...cards], questions }, heading);
         for (const prediction of own) unasked.delete(prediction);
         const page = list.pages.at(-1)!;
+        document.remarks.recordPage(page);
         shownQuotes = range.part === undefined ? quotesShownOn(page, loaded.notes) : [];
         for (const [k, prediction] of own.entries()) {
           const { deciding } = questions[k]!;
@@ -187,7 +198,9 @@ async function addSection(document: Document, section: Section, sectionTitle: st
   let shownEnd = 0;
   for (const [k, slide] of slides.entries()) {
     const { title, run, isContinued } = slide;
-    const leaves = slide.leaves.filter((leaf) => !isContinued || !isRepeatedQuote(leaf, shownQuotes));
+    const leaves = slide.leaves
+      .filter((leaf) => !document.remarks.isShown(leaf))
+      .filter((leaf) => !isContinued || !isRepeatedQuote(leaf, shownQuotes));
     if (isContinued && run === undefined && leaves.length === 0) continue;
     if (!belongsToPrevious({ ...slide, leaves })) await addDiagramsBefore(document, shownEnd);
     const html = leavesHtml(leaves, targets);

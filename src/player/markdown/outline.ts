@@ -7,10 +7,9 @@ import type { DiagramBlock } from './diagram-block';
 import { embeddedLinkOf } from './embedded-link';
 import { leavesOf, partsOf } from './leaves';
 import type { Container, Leaf } from './leaves';
-import type { Pictures } from './pictures';
+import type { Pictures, ScenarioPicture } from './pictures';
 import { parsePrediction } from './written-questions';
 import type { WrittenPrediction } from './written-questions';
-import type { DiagramView } from '../../base/diagram-view';
 
 export interface Section {
   readonly title: string;
@@ -30,8 +29,7 @@ export type RunReference = {
     | { readonly kind: 'block'; readonly text: string }
     | DiagramBlock
     | { readonly kind: 'link'; readonly path: string; readonly fragment: string }
-    /** The picture that *Insert Diagram* wrote. */
-    | { readonly kind: 'picture'; readonly address: string; readonly scenario: string; readonly view: DiagramView }
+    | ScenarioPicture
   );
 
 /** A heading of level 1 or 2 starts a section, and so does a rule. */

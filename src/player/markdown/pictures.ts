@@ -1,6 +1,6 @@
 /** Loads the images of a document. */
 import { strFromU8 } from 'fflate';
-import { hasMergeConflict, scenarioOfPicture, viewOfPicture } from '../../notes/user/inserted-picture';
+import { hasMergeConflict, markerOf, viewOfKind } from '../../notes/user/inserted-picture';
 import { decodePath } from '../../notes/user/picture-path';
 import { OmittedFileError, PageError } from '../run/embed-run';
 import type { Environment } from '../environment';
@@ -8,11 +8,21 @@ import { base64Of } from '../html/html';
 import { partsOf } from './leaves';
 import type { Leaf } from './leaves';
 import type { DiagramView } from '../../base/diagram-view';
+import type { PictureMarker } from '../../notes/user/inserted-picture';
 
-/** An embedded image, or a diagram that *Insert Diagram* wrote. `scenario` is a path from the picture's `address`. */
+/** The diagram of a scenario that *Insert Diagram* wrote. `scenario` is a path from the picture's `address`. */
+export interface ScenarioPicture {
+  readonly kind: 'picture';
+  readonly address: string;
+  readonly scenario: string;
+  readonly view: DiagramView;
+  readonly marker: PictureMarker;
+}
+
+/** An inserted recording stays an image, so that an export has none of its other data. */
 type Picture =
-  | { readonly kind: 'image'; readonly url: string }
-  | { readonly kind: 'picture'; readonly address: string; readonly scenario: string; readonly view: DiagramView };
+  | { readonly kind: 'image'; readonly url: string; readonly marker?: PictureMarker | undefined }
+  | ScenarioPicture;
 
 /** The pictures by their `src`. An image that cannot be loaded is absent. */
 export type Pictures = ReadonlyMap<string, Picture>;
@@ -47,14 +57,17 @@ export async function loadPictures(
     const address = environment.linked(path, file);
     const bytes = await environment.readBytes(address, MAX_IMAGE_MB * 1e6);
     if (bytes === undefined) throw new PageError(`it is larger than ${MAX_IMAGE_MB} MB`);
-    const scenario = type === 'svg+xml' ? scenarioOfPicture(strFromU8(bytes)) : undefined;
-    if (scenario !== undefined && hasMergeConflict(strFromU8(bytes)))
+    const marker = type === 'svg+xml' ? markerOf(strFromU8(bytes)) : undefined;
+    if (marker?.source === 'recording' && hasMergeConflict(strFromU8(bytes)))
+      throw new PageError('it has a merge conflict');
+    if (marker !== undefined && hasMergeConflict(strFromU8(bytes)))
       conflicts.push(
         `The picture ${path.slice(0, 200)} has a merge conflict. The export shows its scenario; “Refresh Diagrams” repairs the file.`,
       );
-    if (scenario !== undefined) return { kind: 'picture', address, scenario, view: viewOfPicture(strFromU8(bytes)) };
+    if (marker?.source === 'scenario')
+      return { kind: 'picture', address, scenario: marker.path, view: viewOfKind(marker.kind), marker };
     if (environment.isOutside(address, file)) outside.add(path);
-    return { kind: 'image', url: `data:image/${type};base64,${base64Of(bytes)}` };
+    return { kind: 'image', url: `data:image/${type};base64,${base64Of(bytes)}`, marker };
   };
   const parts = leaves.flatMap(({ block }) => partsOf(block));
   for (const src of new Set(parts.flatMap((part) => (part.kind === 'image' ? [part.src] : [])))) {

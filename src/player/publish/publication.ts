@@ -11,8 +11,8 @@ import { omission } from '../workspace/deck-files';
 import type { PublishHost } from './ignore-rules';
 import { IGNORED, createPublishRule } from './publish-rule';
 import type { PublishRule, Selection } from './publish-rule';
-import type { InsertedRemark } from '../../notes/user/inserted-remarks';
-import { privateCopies, privateCopiesText } from '../../notes/user/private-copies';
+import type { InsertedRemark } from '../../notes/remarks/inserted-remarks';
+import { privateCopies, privateCopiesText } from '../../notes/remarks/private-copies';
 
 interface NotesFile {
   readonly address: string;

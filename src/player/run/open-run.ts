@@ -15,6 +15,7 @@ import type { Trace } from '../../trace/trace';
 import type { Question, Run } from '../deck';
 import { authoredLabels } from '../../trace/authored';
 import { withAuthoredSteps } from './authored-steps';
+import { lettersOfNotes } from '../../formats/svg/letters';
 
 /** Steps are zero-based. */
 export interface OpenRun extends SteppedPicture {
@@ -50,7 +51,7 @@ export function openRun(run: Run, widthPx: number, layout: StepsLayout = {}): Op
   traces.set(run, trace);
   const { authored } = run;
   if (authored !== undefined) authoredLabels.set(trace, new Map(authored.labels));
-  const rows = layOutSteps(trace, { ...partOf(run), ...layout }, widthPx);
+  const rows = layOutSteps(trace, { ...partOf(run), letters: lettersOfNotes(run.notes), ...layout }, widthPx);
   const picture = authored === undefined ? rows : withAuthoredSteps(rows, authored);
   const { scene, steps, stepOf, omittedLanes } = picture;
   const source = captionSourceOf(

@@ -16,6 +16,10 @@ import type { Run } from '../deck';
 import { partOf } from './open-run';
 import type { OpenRun } from './open-run';
 import { unpackLines } from './packed-lines';
+import type { SequenceLayout } from '../../diagram/sequence/layout/plan';
+import { lettersOfNotes } from '../../formats/svg/letters';
+import { sequenceLetters } from '../../formats/svg/sequence-letters';
+import type { RowLetter } from '../../formats/svg/sequence-letters';
 
 export interface OpenSequence {
   readonly whole: SequenceDiagram;
@@ -24,6 +28,8 @@ export interface OpenSequence {
   highlightIn(diagram: SequenceDiagram, highlight: StepHighlight): SequenceHighlight;
   /** Returns the numbers of some notes, at their rows of the whole diagram. */
   badgesOf(notes: readonly SvgNote[]): ReturnType<typeof badgesOf>;
+  /** Returns the letters of the remarks up to the event `last`. */
+  lettersIn(layout: SequenceLayout, last: number, badges?: ReturnType<typeof badgesOf>): RowLetter[];
   headsAt(diagram: SequenceDiagram, last: number): readonly HeadFacts[];
 }
 
@@ -40,7 +46,7 @@ export function openSequence(open: OpenRun): OpenSequence {
 function createSequence(open: OpenRun): OpenSequence {
   const { run, trace } = open;
   const scene = authoredScene(open);
-  const visible = { ...partOf(run), story: run.everything !== true };
+  const visible = { ...partOf(run), story: run.everything !== true, letters: lettersOfNotes(run.notes) };
   const part = { ...visible, laneOwners: ownersOf(trace, visible), notes: run.notes };
   const story = frameOf(scene, run.events, part);
   const whole = sequenceDiagramOf(scene, part);
@@ -53,6 +59,10 @@ function createSequence(open: OpenRun): OpenSequence {
     },
     highlightIn: ({ rows }, highlight) => sequenceHighlight(story, rows, highlight),
     badgesOf: (notes) => badgesOf(story, whole.rows, notes),
+    lettersIn(layout, last, badges) {
+      const letters = visible.letters.filter(({ event }) => event <= last);
+      return sequenceLetters(story, layout, letters, badges);
+    },
     headsAt({ hasPresentHeads, heads }, last) {
       const time = stepTime(scene, story.axis, last);
       return hasPresentHeads ? heads.map(({ nodes }) => headFacts(scene, nodes[0]!, time)) : [];

@@ -71,7 +71,8 @@ export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<
     return { ...page, id: slugOf(name), bylines: bylinesOf(notes), omissions: [...missing, ...page.omissions] };
   }
   checkLength(trace);
-  const noted = [...loaded.notes.map(({ event }) => event), ...(start === undefined ? [] : [start])];
+  const remarks = notes.filter(({ sources }) => sources !== undefined);
+  const noted = [...[...loaded.notes, ...remarks].map(({ event }) => event), ...(start === undefined ? [] : [start])];
   const steps = stepsOf(trace, noted);
   const part = options.part && withAskingSteps(options.part, questions, steps);
   const { run, omissions } = embedRun(trace, steps, part);

@@ -28,7 +28,7 @@ interface Section {
   readonly items: readonly string[];
 }
 
-const MAX_FINDINGS = 50;
+export const MAX_FINDINGS = 50;
 
 export function reportLines(explanation: Explanation): string[] {
   return [
@@ -47,13 +47,18 @@ export function* treeReportLines(explanation: Explanation, isComplete: boolean):
 
 /** Returns the report as Markdown. Text from the trace is escaped, so that it is never rendered as markup. */
 export function reportMarkdown(explanation: Explanation): string {
-  const sections = sectionsOf(explanation).map(
-    ({ heading, items }) => `**${escape(heading)}**\n\n${items.map((item) => `- ${escape(item)}`).join('\n')}`,
-  );
-  return `${[`### ${escape(titleOf(explanation))}`, ...factsOf(explanation).map(escape), ...sections].join('\n\n')}\n`;
+  return `### ${escape(titleOf(explanation))}\n\n${reportBodyMarkdown(explanation)}\n`;
 }
 
-function titleOf({ summary }: Explanation): string {
+export function reportBodyMarkdown(explanation: Explanation): string {
+  return [...factsOf(explanation).map(escape), ...sectionsOf(explanation).map(sectionMarkdown)].join('\n\n');
+}
+
+export function sectionMarkdown({ heading, items }: Section): string {
+  return `**${escape(heading)}**\n\n${items.map((item) => `- ${escape(item)}`).join('\n')}`;
+}
+
+export function titleOf({ summary }: Explanation): string {
   return `${qualifiedName(summary)}: ${formatDuration(summary.us)}${summary.failed ? ', failed' : ''}`;
 }
 

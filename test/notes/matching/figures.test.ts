@@ -7,13 +7,14 @@ import { isOnPath } from '../../../src/notes/course/paths';
 import { rankPassages } from '../../../src/notes/matching/passage-ranking';
 import { quotationOf } from '../../../src/notes/matching/quotation';
 import { createStudyReader } from '../../../src/notes/matching/study-passages';
-import { remarkQuote, ruleQuote } from '../../../src/notes/markdown/inserted-quotes';
+import { ruleQuote } from '../../../src/notes/markdown/inserted-quotes';
 import { pictureMarkdown } from '../../../src/notes/user/inserted-picture';
 import { imageLinksIn, insertionBelow, replacementOf } from '../../../src/notes/user/picture-edit';
 import type { PictureEdit } from '../../../src/notes/user/picture-edit';
 import { bundledGallery, root } from '../../bundled';
 import { RUN_SEED, scaled } from '../../sampling';
 import { LINE_ENDINGS } from './line-endings';
+import { remarkQuote } from '../../../src/notes/remarks/remark';
 
 const gallery = bundledGallery();
 const read = createStudyReader(gallery, []);
@@ -133,9 +134,18 @@ test.each([
   const expected = quotationsOf(original);
   expect(expected.flat().length).toBeGreaterThan(3);
   const pictures = lessons.map(({ id, title }) =>
-    [pictureMarkdown(`${id}.faultline.svg`, title), ruleQuote(id, title), remarkQuote('Anna', `- ${title}`)].join(
-      '\n\n',
-    ),
+    [
+      pictureMarkdown(`${id}.faultline.svg`, title),
+      ruleQuote(id, title),
+      `> **Remark by Anna:**\n>\n> - ${title}`,
+      ...['A', undefined].map((letter) =>
+        remarkQuote(
+          { author: 'Anna', text: title, address: 'The whole run', description: undefined },
+          '3fa2c1',
+          letter,
+        ),
+      ),
+    ].join('\n\n'),
   );
   const insertion = fc.tuple(fc.nat(), fc.oneof(fc.constantFrom(...pictures), fc.constant(BLOCK)));
   const property = fc.property(fc.array(insertion, { minLength: 1 }), (insertions) => {

@@ -1,19 +1,23 @@
 import MarkdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
-import {
-  pictureMarkdown,
-  picturesIn,
-  scenarioOfPicture,
-  withScenarioMarker,
-} from '../../../src/notes/user/inserted-picture';
+import { pictureMarkdown, scenarioOfPicture, withMarker } from '../../../src/notes/user/inserted-picture';
 import { insertionPoint } from '../../../src/notes/user/picture-edit';
+import { insertionsIn } from '../../../src/notes/remarks/inserted-remarks';
 
+const picturesIn = (markdown: string): string[] => insertionsIn(markdown).pictures.map(({ path }) => path);
 const SVG = '<svg xmlns="http://www.w3.org/2000/svg" width="1">\n<title>A</title>\n</svg>\n';
 
 test.each(['faultline:/scenarios/ch8/reply-lost.scenario.yaml', '/глава 5/a<b>&c.scenario.yaml'])(
   'a picture names %s',
   (path) => {
-    const svg = withScenarioMarker(SVG, path);
+    const svg = withMarker(SVG, {
+      source: 'scenario',
+      path,
+      kind: 'sequence',
+      run: '3fa2c1',
+      letters: '',
+      settings: '',
+    });
     expect(svg).not.toContain('<b>');
     expect(scenarioOfPicture(svg)).toBe(path);
     expect(scenarioOfPicture(svg.replaceAll('\n', '\r\n'))).toBe(path);
@@ -31,9 +35,8 @@ test('the title stays text in the alt text and in the caption', () => {
   expect(picturesIn(markdown)).toEqual(['a (1).faultline.svg']);
 });
 
-test('lists only local pictures outside code, each once', () => {
-  const markdown =
-    '![](a.faultline.svg) ![](a.faultline.svg) ![](b.svg) `![](c.faultline.svg)` ![](https://example.com/d.faultline.svg)';
+test('lists only local pictures outside code', () => {
+  const markdown = '![](a.faultline.svg) ![](b.svg) `![](c.faultline.svg)` ![](https://example.com/d.faultline.svg)';
   expect(picturesIn(markdown)).toEqual(['a.faultline.svg']);
 });
 

@@ -8,6 +8,7 @@ import { openRecordings } from './journeys/recordings';
 import { followWalkthrough } from './journeys/walkthrough';
 import { annotateStudyNotes } from './journeys/study-notes';
 import { testYourself } from './journeys/test-yourself';
+import { writeIncidentReview } from './journeys/incident-review';
 
 const journey = journeysInWindow({ height: 1000, settings: { 'faultline.live.debug': true } });
 
@@ -18,4 +19,5 @@ journey('shows diagrams in the Markdown preview', previewMarkdown);
 journey('goes from a bullet in study notes to an annotated diagram, and to their export', annotateStudyNotes);
 journey('merges the notes of two members with Git', shareNotes);
 journey('opens logs and traces from files and from a server', openRecordings);
+journey('inserts a trace with a remark into a document', writeIncidentReview);
 journey('receives traces from running programs and from the debugger', receiveLiveTraces);

@@ -49,6 +49,7 @@ export function createExplanationView(store: Store, transport: Transport, onChan
         <p class="actions">
           ${span === undefined ? html`<button class="link" @click=${() => transport.send({ type: 'compareWith' })}>Compare with…</button>` : nothing}
           <button class="link" @click=${() => transport.send({ type: 'copyExplanation', ...(span === undefined ? {} : { span }) })}>Copy as Markdown</button>
+          <button class="link" @click=${() => transport.send({ type: 'hostCommand', command: 'insertRun' })}>Insert into document</button>
         </p>
       </div>`;
     },

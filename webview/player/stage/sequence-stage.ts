@@ -24,6 +24,7 @@ import { paintSvg } from '../../ui/sequence/paint';
 import { drawnPoints } from './drawn-points';
 import type { Player } from '../player';
 import type { Screen } from '../screen';
+import { letterNodes } from '../../../src/formats/svg/letters';
 
 /** The space that stays in view around the subject of a step. */
 const MARGIN_PX = 24;
@@ -113,7 +114,8 @@ function paint(stage: HTMLElement, open: OpenRun, picture: StepPicture, marks: M
   const { frame, isEnding } = marks;
   const sequence = openSequence(open);
   const highlight = marks.highlight && sequence.highlightIn(diagram, marks.highlight);
-  const heads = sequence.headsAt(diagram, frame ? reachedInSequence(stage, frame) : marks.last);
+  const last = frame ? reachedInSequence(stage, frame) : marks.last;
+  const heads = sequence.headsAt(diagram, last);
   const nodes = drawSequence(layout, { highlight, heads, isEnding, motion: frame && { frame, before: before.rows } });
   const [{ scale }, rowsPx] = [fitted, layout.heightPx - headsPx];
   const template = html`<div class="p-heads">
@@ -124,7 +126,10 @@ function paint(stage: HTMLElement, open: OpenRun, picture: StepPicture, marks: M
   render(template, stage);
   stage.onscroll = null;
   paintSvg(stage.querySelector('.p-heads svg')!, nodes.slice(-1));
-  paintSvg(stage.querySelector('.p-sequence')!, nodes.slice(0, -1));
+  paintSvg(stage.querySelector('.p-sequence')!, [
+    ...nodes.slice(0, -1),
+    ...letterNodes(sequence.lettersIn(layout, last)),
+  ]);
   const subject = [...(highlight?.rows ?? []), ...(isEnding ? (diagram.result?.lines ?? []) : [])];
   const boxes = subject.length > 0 ? subject.map((row) => layout.boxes[row]!) : layout.boxes.slice(-1);
   if (boxes.length > 0) reveal(stage, picture, boxes, frame?.progress ?? 1);

@@ -1,4 +1,4 @@
-/** *Insert Diagram…* in a text editor, and *Insert into Study Notes* in a diagram. */
+/** *Insert Diagram…* in a text editor, and *Insert into Study Notes* or *Insert into Document* in a diagram. */
 import { Range, TextEditorRevealType, Uri, ViewColumn, window, workspace } from 'vscode';
 import type { TextDocument } from 'vscode';
 import { errorMessage } from '../../../base/problem';
@@ -6,7 +6,6 @@ import { imageLinksIn } from '../../../notes/user/picture-edit';
 import type { ImageLink } from '../../../notes/user/picture-edit';
 import { localPath } from '../../../notes/user/picture-path';
 import { titleOf } from '../../../trace/trace';
-import { encodingObstacle } from '../../documents/encoding-guard';
 import { linkedFile } from '../../documents/run-address';
 import { hasStudyLanguage } from '../../documents/study-choices';
 import { exists } from '../../files';
@@ -19,9 +18,13 @@ import { pickScenario } from '../../scenario/commands/pick-scenario';
 import type { View } from '../../view/views';
 import { isUnsaved } from '../editing/note-destination';
 import { scenariosForLine } from '../study/line-scenarios';
-import { insertScenario } from './insertion';
+import { insertPicture } from './insertion';
 import type { Insertion } from './insertion';
-import { studyPlaceFor } from './study-place';
+import { checkTarget, studyPlaceFor } from './study-place';
+import { scenarioRun } from './scenario-run';
+import { rememberTarget } from './target-file';
+
+type Place = Omit<Insertion, 'run' | 'look'>;
 
 /** The command's argument. The defaults are a prompt for the scenario, the active editor and its cursor. */
 export interface InsertDiagramArgs {
@@ -55,11 +58,12 @@ export async function insertDiagram(host: Host, changes: Changes, args: InsertDi
 
 /** Inserts the run of the active diagram. Resolves like `insertDiagram`. */
 export async function insertRun(host: Host, changes: Changes): Promise<Uri | undefined> {
-  const view = visibleScenario(host);
-  if (view === undefined) return reportFailure(new Error('open the diagram of a scenario first'));
+  const view = visibleRun(host);
+  if (view === undefined) return reportFailure(new Error('open the diagram of a scenario or a recording first'));
   try {
     const obstacle = await pendingNoteObstacle(host);
     if (obstacle !== undefined) throw new Error(obstacle);
+    if (isRecording(view)) return await insertRecording(host, view);
     const place = await studyPlaceFor(host, view);
     return place && (await insert(host, changes, view, { ...place, extendsExisting: true }));
   } catch (error) {
@@ -78,14 +82,18 @@ async function pendingNoteObstacle({ views }: Host): Promise<string | undefined>
   return undefined;
 }
 
-function visibleScenario(host: Host): View | undefined {
+function visibleRun(host: Host): View | undefined {
   const view = host.views.active();
-  return view?.viewType === SCENARIO_EDITOR && view.feed.run !== undefined ? view : undefined;
+  return view?.feed.run !== undefined && (view.viewType === SCENARIO_EDITOR || isRecording(view)) ? view : undefined;
+}
+
+function isRecording({ viewType }: View): boolean {
+  return /^faultline\.(?:trace|recording|live)$/.test(viewType);
 }
 
 /** Offers the visible diagram first, and then the what-ifs of hidden tabs, which no file has. */
 async function pickSource(host: Host, document: TextDocument, line: number): Promise<View | Uri | undefined> {
-  const visible = visibleScenario(host);
+  const visible = visibleRun(host);
   const whatIfs = [...host.views.all].filter(
     ({ viewType, feed }) => viewType === SCENARIO_EDITOR && feed !== visible?.feed && feed.run?.info.isWhatIf,
   );
@@ -99,22 +107,28 @@ async function pickSource(host: Host, document: TextDocument, line: number): Pro
   return open.find(({ file }) => file === chosen)?.view ?? chosen?.uri;
 }
 
-async function insert(
-  host: Host,
-  changes: Changes,
-  source: View | Uri,
-  place: Omit<Insertion, 'scenario' | 'view'>,
-): Promise<Uri | undefined> {
-  const { document } = place;
-  if (linkedFile('.', document.uri) === undefined) throw new Error('save your notes or open a folder first');
-  const obstacle = await encodingObstacle(document);
-  if (obstacle !== undefined) throw new Error(obstacle);
-  const view = source instanceof Uri || source.isSequence !== true ? 'space-time' : 'sequence';
+async function insert(host: Host, changes: Changes, source: View | Uri, place: Place): Promise<Uri | undefined> {
+  if (!(source instanceof Uri) && isRecording(source)) return insertRecording(host, source, place);
+  await checkTarget(place.document);
+  const kind = source instanceof Uri || source.isSequence !== true ? 'space-time' : 'sequence';
   const scenario = source instanceof Uri ? source : await storedRunOf(source, changes);
+  if (scenario === undefined) return undefined;
   const equalVariants = source instanceof Uri ? [] : source.feed.run?.equalVariants;
-  const inserted = scenario && (await insertScenario(host, { ...place, scenario, view, equalVariants }));
-  if (inserted !== undefined) await reveal(document, inserted.range, host.views.active()?.panel.viewColumn);
-  return inserted?.picture;
+  const run = await scenarioRun(host, scenario, place.document);
+  return insertAndReveal(host, { ...place, run, look: { kind, settings: '' }, equalVariants });
+}
+
+async function insertRecording(host: Host, view: View, place?: Place): Promise<Uri | undefined> {
+  const insertion = await (await import('./recording-insertion')).recordingInsertion(host, view, place);
+  return insertion && insertAndReveal(host, insertion);
+}
+
+async function insertAndReveal(host: Host, insertion: Insertion): Promise<Uri | undefined> {
+  const inserted = await insertPicture(host, insertion);
+  if (inserted === undefined) return undefined;
+  await rememberTarget(host, insertion.run.source, insertion.document.uri);
+  await reveal(insertion.document, inserted.range, host.views.active()?.panel.viewColumn);
+  return inserted.picture;
 }
 
 /** Resolves to the file that has the view's run. A what-if is kept as a variant, and stays in the view. */

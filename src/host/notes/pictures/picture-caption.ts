@@ -7,7 +7,6 @@ import { captionMarkdown } from '../../../notes/user/inserted-picture';
 import { imageLinksIn } from '../../../notes/user/picture-edit';
 import { picturePath } from '../../../notes/user/picture-path';
 import { encodableMarkdown, encodingObstacle } from '../../documents/encoding-guard';
-import type { WrittenPicture } from './picture-file';
 
 const VERDICT_LINE = /<text class="page-sentence[^>]*>([^<]*)/g;
 const ITALIC_LINE = /^\s*([*_]).+\1\s*$/;
@@ -15,7 +14,7 @@ const ITALIC_LINE = /^\s*([*_]).+\1\s*$/;
 export async function updateCaptions(
   document: TextDocument,
   path: string,
-  { before, svg }: WrittenPicture,
+  { before, svg }: { readonly before: string; readonly svg: string },
   caption: string,
 ): Promise<void> {
   const outdated = verdictOf(before);

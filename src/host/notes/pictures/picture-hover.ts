@@ -3,11 +3,11 @@ import type { Hover, Position, TextDocument, Uri } from 'vscode';
 import { Range } from 'vscode';
 import { errorMessage } from '../../../base/problem';
 import { markdownText } from '../../../notes/markdown/markdown-text';
-import { hasMergeConflict } from '../../../notes/user/inserted-picture';
+import { hasMergeConflict, viewOfKind } from '../../../notes/user/inserted-picture';
 import { pictureLinksIn } from '../../../notes/user/links-in-text';
 import type { Host } from '../../host';
 import { commandLink, thumbnail, trustedHover } from '../study/hover-content';
-import { readPicture } from './picture-file';
+import { readPicture, sourceOf } from './picture-file';
 
 const OPEN = 'faultline.openDiagram';
 const REFRESH = 'faultline.refreshDiagrams';
@@ -25,15 +25,19 @@ export async function pictureHover(
     const texts = await describePicture(host, link.path, document.uri).catch((error: unknown) => [
       markdownText(`This diagram cannot be shown: ${errorMessage(error)}.`),
     ]);
-    return trustedHover(texts, [OPEN, REFRESH], new Range(line, start, line, end));
+    return texts.length === 0 ? undefined : trustedHover(texts, [OPEN, REFRESH], new Range(line, start, line, end));
   }
   return undefined;
 }
 
 async function describePicture(host: Host, path: string, document: Uri): Promise<string[]> {
-  const { svg, scenario, view } = await readPicture(path, document);
-  const { title, image } = await thumbnail(host, scenario, view);
+  const picture = await readPicture(path, document);
+  const { svg, marker } = picture;
   const conflict = `The picture has a merge conflict. ${commandLink('Refresh Diagrams', REFRESH, document)} redraws it.`;
+  // A recording can take seconds to read, and its link follows the picture.
+  if (marker.source === 'recording') return hasMergeConflict(svg) ? [conflict] : [];
+  const scenario = sourceOf(picture);
+  const { title, image } = await thumbnail(host, scenario, viewOfKind(marker.kind));
   const heading = `**${markdownText(title)}** — ${commandLink('Open', OPEN, scenario)}`;
   return [hasMergeConflict(svg) ? conflict : '', heading, image];
 }

@@ -1,12 +1,15 @@
-/** Asks before a remark is inserted that is private, or that the user may have edited or deleted in the study notes. */
-import { window } from 'vscode';
-import type { Memento, Uri } from 'vscode';
+/** Asks before a remark is inserted that is another member's, private or changed, or was edited or deleted before. */
+import { QuickPickItemKind, window } from 'vscode';
+import type { Memento, QuickPickItem, Uri } from 'vscode';
 import { countText } from '../../../base/wording/count';
 import { fingerprintOf } from '../../../base/hash';
 import { truncatedLine } from '../../../base/wording/text';
-import type { Remark, RemarkStatus } from '../../../notes/user/inserted-remarks';
+import { UNSIGNED } from '../../../notes/remarks/inserted-remarks';
+import type { Remark } from '../../../notes/remarks/remark';
+import type { RemarkStatus } from '../../../notes/remarks/remark-status';
 import { nameOf } from '../../files';
 
+const [SKIP, INSERT, REPLACE] = ['Skip This Note', 'Insert This Note', 'Replace'];
 const MAX_QUOTED_REMARKS = 5;
 const MAX_QUOTED_CHARS = 300;
 /** A deleted remark leaves nothing in its document, so the profile stores a fingerprint of each inserted note. */
@@ -20,32 +23,75 @@ export interface RemarkTarget {
   readonly memory: Memento;
 }
 
-/** Resolves to the remarks to insert, or to undefined if the user cancels. */
+interface NoteItem extends QuickPickItem {
+  readonly status?: RemarkStatus;
+}
+
+/** Resolves to the remarks to write, or to undefined if the user cancels. One with `outdated` replaces that remark. */
 export async function confirmedRemarks(
   statuses: readonly RemarkStatus[],
   target: RemarkTarget,
-): Promise<Remark[] | undefined> {
-  const allowed = await withConfirmedPrivate(statuses, target.document);
+): Promise<RemarkStatus[] | undefined> {
+  const selected = await withSelectedMembers(statuses);
+  const allowed = selected && (await withConfirmedPrivate(selected, target.document));
   if (allowed === undefined) return undefined;
-  const [skip, insert] = ['Skip This Note', 'Insert This Note'];
-  const confirmed: Remark[] = [];
+  const confirmed: RemarkStatus[] = [];
   for (const status of allowed) {
-    const { remark } = status;
-    const reason = reasonToAsk(status, target);
-    if (reason !== undefined) {
-      const detail = `Your note (${remark.location}):\n${quoted(remark.text)}\n\n${reason}`;
-      const choice = await window.showWarningMessage('Insert this note too?', { modal: true, detail }, skip, insert);
-      if (choice === undefined) return undefined;
-      if (choice === skip) continue;
-    }
-    confirmed.push(remark);
+    const choice = await choiceFor(status, target);
+    if (choice === undefined) return undefined;
+    if (choice !== SKIP) confirmed.push(choice === REPLACE ? status : { ...status, outdated: undefined });
   }
   return confirmed;
 }
 
+async function choiceFor(status: RemarkStatus, target: RemarkTarget): Promise<string | undefined> {
+  const { remark, outdated } = status;
+  const note = `${remark.isOwn ? 'Your note' : (remark.author ?? UNSIGNED)} (${remark.location}):\n${quoted(remark.text)}`;
+  if (outdated !== undefined) {
+    const detail = `${note}\n\nIts remark in ${nameOf(target.document)}:\n${quoted(outdated.words)}`;
+    return window.showWarningMessage(
+      'Replace the remark with the changed note?',
+      { modal: true, detail },
+      REPLACE,
+      'Keep Both',
+      SKIP,
+    );
+  }
+  const reason = reasonToAsk(status, target);
+  if (reason === undefined) return INSERT;
+  return window.showWarningMessage(
+    'Insert this note too?',
+    { modal: true, detail: `${note}\n\n${reason}` },
+    SKIP,
+    INSERT,
+  );
+}
+
+/** A private note is not listed, because it has its own question. */
+async function withSelectedMembers(statuses: readonly RemarkStatus[]): Promise<readonly RemarkStatus[] | undefined> {
+  if (statuses.every(({ remark }) => remark.isOwn)) return statuses;
+  const authorOf = ({ remark }: RemarkStatus): string => remark.author ?? UNSIGNED;
+  const listed = statuses
+    .filter(({ remark }) => !remark.isPrivate)
+    .sort((a, b) => Number(b.remark.isOwn) - Number(a.remark.isOwn) || authorOf(a).localeCompare(authorOf(b)));
+  const items = listed.flatMap((status, k): NoteItem[] => {
+    const { text, description = 'whole run', isOwn } = status.remark;
+    const item = { label: `${authorOf(status)}: ${quoted(text)}`, detail: description, picked: isOwn, status };
+    const startsAuthor = k === 0 || authorOf(listed[k - 1]!) !== authorOf(status);
+    return startsAuthor ? [{ label: authorOf(status), kind: QuickPickItemKind.Separator }, item] : [item];
+  });
+  const picked = await window.showQuickPick(items, {
+    canPickMany: true,
+    placeHolder: 'Select the notes to insert with the diagram',
+  });
+  return (
+    picked && statuses.filter((status) => status.remark.isPrivate || picked.some((item) => item.status === status))
+  );
+}
+
 export async function rememberRemarks(memory: Memento, remarks: readonly Remark[]): Promise<void> {
   if (remarks.length === 0) return;
-  const all = new Set([...rememberedIn(memory), ...remarks.map(keyOf)]);
+  const all = new Set([...rememberedIn(memory), ...remarks.filter(({ isOwn }) => isOwn).map(keyOf)]);
   await memory.update(INSERTED_KEY, [...all].slice(-MAX_REMEMBERED));
 }
 
@@ -53,8 +99,11 @@ function reasonToAsk({ remark, isPresent, rivals }: RemarkStatus, target: Remark
   if (isPresent) return undefined;
   const name = nameOf(target.document);
   const texts = rivals.slice(0, MAX_QUOTED_REMARKS).map(({ words }) => quoted(words));
-  if (texts.length > 0) return [`${name} already has this text of yours, which stays:`, ...texts].join('\n');
-  const wasInserted = target.hasPicture && rememberedIn(target.memory).includes(keyOf(remark));
+  if (texts.length > 0)
+    return [`${name} already has this text of ${remark.isOwn ? 'yours' : 'that author'}, which stays:`, ...texts].join(
+      '\n',
+    );
+  const wasInserted = remark.isOwn && target.hasPicture && rememberedIn(target.memory).includes(keyOf(remark));
   return wasInserted ? `You have inserted this note before, but it is not below the diagram in ${name}.` : undefined;
 }
 

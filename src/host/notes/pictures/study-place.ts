@@ -2,31 +2,25 @@
 import { Uri, window, workspace } from 'vscode';
 import type { TextDocument, TextEditor } from 'vscode';
 import type { GalleryScenario } from '../../../notes/course/gallery';
-import { hasStudyLanguage, updateStudyChoice } from '../../documents/study-choices';
+import { hasStudyLanguage } from '../../documents/study-choices';
 import { studyKind } from '../../documents/study-files';
-import { exists } from '../../files';
 import type { Host } from '../../host';
-import { saveFolder, unusedFile } from '../../save-location';
 import type { View } from '../../view/views';
 import { isWritable } from '../../writable';
-import { writeVerified } from '../../write-file';
 import { originalOf, quotedPassages } from '../study/quoted-passages';
-import { pickStudyFiles } from '../study/study-commands';
-import { studyFiles } from '../study/study-index';
 import { originOf } from '../study/study-origins';
 import { topicLinksOf } from '../study/topic-links';
 import { pickHeadingLine } from './pick-heading';
-import { linkedPicturesOf } from './picture-file';
+import { hasSource, readIllustrated } from './picture-file';
+import { encodingObstacle } from '../../documents/encoding-guard';
+import { linkedFile } from '../../documents/run-address';
+import { chooseStudyNotes } from './target-file';
 
 export interface StudyPlace {
   readonly document: TextDocument;
   /** Zero-based. */
   readonly line: number;
 }
-
-const NEW_FILE = 'study-notes.md';
-/** The title names the book, so that the file is also recognized in another clone. */
-const NEW_TEXT = '# Study notes on DDIA\n';
 
 /** Resolves to undefined if the user cancels. */
 export async function studyPlaceFor(host: Host, view: View): Promise<StudyPlace | undefined> {
@@ -40,28 +34,54 @@ export async function studyPlaceFor(host: Host, view: View): Promise<StudyPlace 
   if (chosen !== undefined && isEditable(chosen.document)) return chosen;
 
   const passages = scenario ? (await quotedPassages(gallery, view.uri, scenario, () => {})).passages : [];
-  const quoted = passages[0] && Uri.parse(passages[0].document);
-  const uri = editor?.document.uri ?? quoted ?? (await chooseStudyNotes(host));
+  const uri = await studyNotesFor(
+    host,
+    original?.chapter,
+    passages.map((passage) => Uri.parse(passage.document)),
+  );
   if (uri === undefined) return undefined;
   const document = await workspace.openTextDocument(uri);
   // The other diagram of an own scenario follows the first one.
-  const [inserted] = original ? [] : await linkedPicturesOf(view.uri, document.getText(), uri);
-  if (inserted !== undefined) return { document, line: inserted.line };
+  const inserted = original ? undefined : await pictureLine(document, view.uri);
+  if (inserted !== undefined) return { document, line: inserted };
   const passage = passages.find((each) => each.document === uri.toString());
   const line = passage?.line ?? (await (original ? topicLine(host, document, original) : pickHeadingLine(document)));
   return line === undefined ? undefined : { document, line };
 }
 
+/** Asks unless the file has the cursor, or was the last target. `quoted` have a passage on the run. */
+export async function studyNotesFor(
+  host: Host,
+  chapter: string | undefined,
+  quoted: readonly Uri[] = [],
+): Promise<Uri | undefined> {
+  const editor = await visibleStudyEditor();
+  if (editor !== undefined && cursorOf(editor) !== undefined) return editor.document.uri;
+  return chooseStudyNotes(host, chapter, editor === undefined ? quoted : [editor.document.uri]);
+}
+
+/** Rejects with a message for the user if a document cannot get a picture. */
+export async function checkTarget(document: TextDocument): Promise<void> {
+  if (linkedFile('.', document.uri) === undefined) throw new Error('save your notes or open a folder first');
+  const obstacle = await encodingObstacle(document);
+  if (obstacle !== undefined) throw new Error(obstacle);
+}
+
+async function pictureLine(document: TextDocument, scenario: Uri): Promise<number | undefined> {
+  const { pictures, files } = await readIllustrated(document);
+  return pictures.find(({ path }) => files.has(path) && hasSource(files.get(path)!, scenario))?.line;
+}
+
 /** A file opens with the cursor at its start, so that position is no choice. */
-function cursorOf({ document, selection: { end } }: TextEditor): StudyPlace | undefined {
+export function cursorOf({ document, selection: { end } }: TextEditor): StudyPlace | undefined {
   return end.line === 0 && end.character === 0 ? undefined : { document, line: end.line };
 }
 
-function isEditable({ isUntitled, uri }: TextDocument): boolean {
+export function isEditable({ isUntitled, uri }: TextDocument): boolean {
   return isUntitled || isWritable(uri);
 }
 
-export async function visibleStudyEditor(): Promise<TextEditor | undefined> {
+async function visibleStudyEditor(): Promise<TextEditor | undefined> {
   for (const editor of window.visibleTextEditors) {
     const { document } = editor;
     if (hasStudyLanguage(document) && isEditable(document) && (await studyKind(document)) === 'notes') return editor;
@@ -81,25 +101,4 @@ async function topicLine(host: Host, document: TextDocument, scenario: GallerySc
     .filter(({ rank }) => rank >= 0)
     .sort((a, b) => Number(a.isChapter) - Number(b.isChapter) || a.rank - b.rank);
   return ranked[0]?.line ?? document.lineCount - 1;
-}
-
-export async function chooseStudyNotes(host: Host): Promise<Uri | undefined> {
-  const files = (await studyFiles()).map(({ uri }) => ({ label: workspace.asRelativePath(uri), uri }));
-  if (files.length === 0) return offerStudyNotes(host);
-  if (files.length === 1) return files[0]!.uri;
-  return (await window.showQuickPick(files, { placeHolder: 'Select your study notes' }))?.uri;
-}
-
-async function offerStudyNotes(host: Host): Promise<Uri | undefined> {
-  const folder = saveFolder(host);
-  const proposed = folder && (await unusedFile(folder, NEW_FILE));
-  const create = proposed ? [{ label: `Create ${workspace.asRelativePath(proposed)}`, uri: proposed }] : [];
-  const choices = [...create, { label: 'Select an Existing File…', uri: undefined }];
-  const choice = await window.showQuickPick(choices, { placeHolder: 'This workspace has no study notes yet' });
-  if (choice === undefined) return undefined;
-  const uri = choice.uri ?? (await pickStudyFiles(false))[0];
-  if (uri === undefined) return undefined;
-  if (!(await exists(uri))) await writeVerified(uri, NEW_TEXT);
-  updateStudyChoice(uri, { status: 'added' });
-  return uri;
 }

@@ -11,9 +11,9 @@ import { trackPreviewWork } from '../../preview-work';
 import type { PreviewedDiagram } from './preview-diagram';
 import { withoutRepeatedBlocks } from '../../../notes/markdown/repeated-blocks';
 import { isNotesFile } from '../../../notes/user/notes-name';
-import { picturePath } from '../../../notes/user/picture-path';
+import { picturePathOf } from '../../../notes/user/picture-path';
 import { previewLocationLink } from '../../../notes/user/location-name';
-import { separateInsertedQuotes } from '../../../notes/markdown/quote-labels';
+import { isRemarkComment, separateInsertedQuotes } from '../../../notes/markdown/quote-labels';
 import { recordPreview } from '../../documents/previewed-files';
 
 /** The preview's renderer. Its version may differ from ours, so only the API common to all versions is used. */
@@ -51,6 +51,8 @@ export function createMarkdownPreview(onError: (error: unknown) => void): Markdo
   const changedFiles = new Set<string>();
   let timer: ReturnType<typeof setTimeout> | undefined;
   let refreshTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The inserted pictures of the current render. */
+  let pictures = new Map<Token, PreviewedDiagram>();
   let subscription: Disposable | undefined;
 
   return {
@@ -68,7 +70,7 @@ export function createMarkdownPreview(onError: (error: unknown) => void): Markdo
       const image = md.renderer.rules.image!;
       md.renderer.rules.image = (tokens, at, options, env, self) => {
         const path = picturePathOf(tokens[at]!);
-        const html = path === undefined ? '' : htmlOf({ picture: path }, env);
+        const html = path === undefined ? '' : htmlOf(pictures.get(tokens[at]!) ?? { picture: path }, env);
         if (html) return `<figure class="faultline-block">${html}</figure>`;
         return image(tokens, at, options, env, self) + (html === undefined ? PICTURE_PLACEHOLDER : '');
       };
@@ -87,6 +89,7 @@ export function createMarkdownPreview(onError: (error: unknown) => void): Markdo
       md.renderer.render = (tokens, options, env) => {
         const { document, isPreview } = renderTargetOf(env);
         if (isPreview && document !== undefined) recordPreview(document);
+        pictures = picturesAmong(tokens);
         const kept = withoutRepeatedBlocks(tokens, (token) => blocksShownBy(token, env));
         return render(kept, options, env);
       };
@@ -101,9 +104,9 @@ export function createMarkdownPreview(onError: (error: unknown) => void): Markdo
   };
 
   function blocksShownBy(image: Token, env: unknown): readonly string[] {
-    const picture = picturePathOf(image);
+    const picture = pictures.get(image);
     if (picture === undefined) return [];
-    return cache.get(cacheKey(renderTargetOf(env).document, { picture }))?.shownBlocks ?? [];
+    return cache.get(cacheKey(renderTargetOf(env).document, picture))?.shownBlocks ?? [];
   }
 
   /** Returns undefined until the diagram is drawn. */
@@ -195,12 +198,28 @@ export function createMarkdownPreview(onError: (error: unknown) => void): Markdo
 }
 
 function cacheKey(document: Uri | undefined, diagram: PreviewedDiagram): string {
-  return JSON.stringify([document?.toString(), diagram]);
+  return JSON.stringify([document?.toString(), diagram], (name, value: unknown) =>
+    name === 'tokens' ? undefined : value,
+  );
 }
 
-function picturePathOf(image: Token): string | undefined {
-  // VS Code rewrites `src` of a cached token for the webview, and keeps the original in `data-src`.
-  return picturePath(String(image.attrGet('data-src') ?? image.attrGet('src') ?? ''));
+function picturesAmong(tokens: readonly Token[]): Map<Token, PreviewedDiagram> {
+  const parts = tokens.flatMap((token) => token.children ?? token);
+  const key = parts.some(isRemarkComment) ? parts.map(letterInputOf).join('') : undefined;
+  const images = parts.filter((part) => picturePathOf(part) !== undefined);
+  return new Map(
+    images.map((image, index) => [
+      image,
+      { picture: picturePathOf(image)!, remarks: key === undefined ? undefined : { tokens, index, key } },
+    ]),
+  );
+}
+
+/** Returns the part of a token on which letters depend, so that typing other text redraws nothing. */
+function letterInputOf(token: Token): string {
+  if (token.type === 'heading_open') return '#';
+  if (isRemarkComment(token)) return token.content;
+  return picturePathOf(token) ?? /^[A-Z]+\s·/.exec(token.content)?.[0] ?? '';
 }
 
 /** Reads the markdown-it environment of VS Code. Only the render for a preview has a resource provider. */

@@ -1,6 +1,6 @@
 /** Draws one diagram of the Markdown preview, and lists the files that it depends on. */
 import type { Uri } from 'vscode';
-import { scenarioOfPicture, viewOfPicture } from '../../../notes/user/inserted-picture';
+import { markerOf, scenarioOfPicture, viewOfKind } from '../../../notes/user/inserted-picture';
 import { blockHtml } from '../../export/block-picture';
 import type { BlockSource } from '../../export/block-picture';
 import { isBundled } from '../../bundled-files';
@@ -12,9 +12,17 @@ import type { Cancellation } from '../../slices';
 import { findScenario, scenarioPath } from '../../documents/picture-scenario';
 import { pinnedReaderNotes } from '../../documents/pinned-reader-notes';
 import { linkedFile, nameInLink } from '../../documents/run-address';
+import type { Token } from 'markdown-it';
+import { previewedRemarks } from './previewed-remarks';
 
 /** The text of a `faultline` block, or the path of an inserted picture. */
-export type PreviewedDiagram = { readonly block: string } | { readonly picture: string };
+export type PreviewedDiagram = { readonly block: string } | PreviewedPicture;
+
+interface PreviewedPicture {
+  readonly picture: string;
+  /** Set if the document has remarks. `index` counts its inserted pictures, and `key` changes with its letters. */
+  readonly remarks?: { readonly tokens: readonly Token[]; readonly index: number; readonly key: string } | undefined;
+}
 
 interface DrawnDiagram {
   /** Undefined if cancelled, and '' for a picture that stays a plain image because its scenario is unknown. */
@@ -41,7 +49,9 @@ export async function drawDiagram(
     const extended = mayExtend(text) ? await loadExtendedFiles(uri, text) : undefined;
     files.push(...(extended?.uris ?? []));
     if ('block' in diagram) return { text, files: extended?.files, path: isBundled(uri) ? nameInLink(uri) : path };
-    return { text, files: extended?.files, path, ownNotes: (trace) => pinnedReaderNotes(uri, trace) };
+    const remarks =
+      diagram.remarks && (await previewedRemarks(diagram.remarks.tokens, diagram.remarks.index, document));
+    return { text, files: extended?.files, path, remarks, ownNotes: (trace) => pinnedReaderNotes(uri, trace) };
   };
   if ('block' in diagram) return { html: await blockHtml(diagram.block, load, cancellation), files };
   const picture = linkedFile(diagram.picture, document);
@@ -56,7 +66,7 @@ export async function drawDiagram(
   if ('text' in source && readScenario(source.text, source.files).problems.some(isNotTrusted))
     return { html: '', files };
   const shownBlocks: string[] = [];
-  const block = `scenario: ${JSON.stringify(path)}\nview: ${viewOfPicture(svg)}`;
+  const block = `scenario: ${JSON.stringify(path)}\nview: ${viewOfKind(markerOf(svg)?.kind)}`;
   const html = await blockHtml(block, load, cancellation, (keys) => shownBlocks.push(...keys));
   return { html, files, shownBlocks };
 }

@@ -12,18 +12,22 @@ import { studyPath } from '../../documents/study-files';
 import type { Host } from '../../host';
 import { bookEdition } from '../../settings';
 import { reveal } from '../pictures/insert-diagram';
-import { apply } from '../pictures/insertion';
-import { chooseStudyNotes, visibleStudyEditor } from '../pictures/study-place';
+import { rangeOf } from '../pictures/insertion';
+import { studyNotesFor } from '../pictures/study-place';
+import { rememberTarget } from '../pictures/target-file';
+import { applyDraft } from '../pictures/write-place';
+import { DocumentDraft } from '../../../notes/remarks/document-draft';
 
 /** `column` is that of the summary, which stays visible. */
 export async function insertSummary(host: Host, chapter: string, column: ViewColumn | undefined): Promise<void> {
   try {
-    const uri = (await visibleStudyEditor())?.document.uri ?? (await chooseStudyNotes(host));
+    const uri = await studyNotesFor(host, chapter);
     if (uri === undefined) return;
     const document = await workspace.openTextDocument(uri);
     const existing = existingHeading(document, chapter);
     if (existing !== undefined) void window.showInformationMessage('Your study notes already have this summary.');
     await reveal(document, existing ?? (await insert(document, chapter)), column);
+    await rememberTarget(host, 'scenario', uri);
   } catch (error) {
     void window.showErrorMessage(`The summary was not inserted: ${errorMessage(error)}.`);
   }
@@ -40,8 +44,12 @@ function existingHeading(document: TextDocument, chapter: string): Range | undef
 async function insert(document: TextDocument, chapter: string): Promise<Range> {
   const obstacle = await encodingObstacle(document);
   if (obstacle !== undefined) throw new Error(obstacle);
-  const { point, level } = summaryPlace(document.getText(), studyPath(document), chapter, bookEdition());
+  const markdown = document.getText();
+  const { point, level } = summaryPlace(markdown, studyPath(document), chapter, bookEdition());
   const text = await encodableMarkdown(document, summaryMarkdown(chapter, bookEdition(), level));
-  const { start } = await apply(document, insertionAt(document.getText(), point, text));
-  return document.lineAt(start.line).range;
+  const edit = insertionAt(markdown, point, text);
+  const draft = new DocumentDraft(markdown);
+  draft.apply(edit);
+  await applyDraft({ document, markdown }, draft);
+  return document.lineAt(rangeOf(draft, edit).start.line).range;
 }

@@ -2,7 +2,7 @@
 import { workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import { MAX_TEXT_BYTES } from '../../../notes/matching/plain-text';
-import { scenarioOfPicture, withMovedScenario } from '../../../notes/user/inserted-picture';
+import { markerOf, withMovedSource } from '../../../notes/user/inserted-picture';
 import { followImports, followRuns, followScenarioPaths } from '../../../notes/user/moved-runs';
 import type { MovedTo } from '../../../notes/user/moved-runs';
 import { parseNotesFile } from '../../../notes/user/notes-file';
@@ -69,20 +69,20 @@ async function otherStudyFiles(moves: readonly Renamed[]): Promise<Uri[]> {
   return [...small.flat(), ...untitled.filter(({ isDirty }) => isDirty).map(({ uri }) => uri)];
 }
 
-/** Updates the path of the scenario in each inserted picture, if either of them has moved. */
+/** Updates the path of the source in each inserted picture, if either of them has moved. */
 export async function updatePictures(moves: readonly Renamed[], onError: OnError): Promise<void> {
   await mapConcurrently(await filesWith(PICTURE_SUFFIX, moves), (uri) => updatePicture(uri, moves).catch(onError));
 }
 
 async function updatePicture(picture: Uri, moves: readonly Renamed[]): Promise<void> {
   const svg = (await latestTextOf(picture)) ?? '';
-  const path = scenarioOfPicture(svg);
-  if (path === undefined) return;
+  const path = markerOf(svg)?.path ?? '';
+  if (path === '') return;
   const scenario = await findScenario(path, uriBefore(picture, moves), (before) => movedTo(before, moves) ?? before);
   if (scenario === undefined) return;
   const named = await findScenario(path, picture);
   if (named !== undefined && isSameUri(named, scenario)) return;
-  await writeDerived(picture, withMovedScenario(svg, scenarioPath(scenario, picture)), picture);
+  await writeDerived(picture, withMovedSource(svg, scenarioPath(scenario, picture)), picture);
 }
 
 /** The moved files may be outside the workspace. The Trash and other worktrees change only after a move there. */

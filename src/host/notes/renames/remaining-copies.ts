@@ -1,10 +1,10 @@
 /** Warns if a move has made notes private while shared study notes have copies of them. It edits no file. */
 import { Range, window, workspace } from 'vscode';
 import type { Uri } from 'vscode';
-import { remarksIn } from '../../../notes/user/inserted-remarks';
-import type { InsertedRemark } from '../../../notes/user/inserted-remarks';
+import { remarksIn } from '../../../notes/remarks/inserted-remarks';
+import type { InsertedRemark } from '../../../notes/remarks/inserted-remarks';
 import { isNotesFile } from '../../../notes/user/notes-name';
-import { privateCopies, privateCopiesText } from '../../../notes/user/private-copies';
+import { privateCopies, privateCopiesText } from '../../../notes/remarks/private-copies';
 import { allNotesFiles } from '../../documents/notes-files';
 import { forgetIgnoreRules, isPrivateFile } from '../../documents/private-notes';
 import { remarksText } from '../../export/remarks';

@@ -27,12 +27,12 @@ export async function thumbnail(
   scenario: Uri,
   view?: DiagramView,
 ): Promise<{ title: string; image: string }> {
-  const [{ drawStory }, { svgDataUrl }] = await Promise.all([
+  const [{ drawThumbnail }, { svgDataUrl }] = await Promise.all([
     import('../../export/story-picture'),
     import('../../export/picture'),
   ]);
   const isLight = [ColorThemeKind.Light, ColorThemeKind.HighContrastLight].includes(window.activeColorTheme.kind);
-  const { svg, title } = await drawStory(scenario, host, view, { theme: isLight ? 'light' : 'dark' });
+  const { svg, title } = await drawThumbnail(scenario, host, view, { theme: isLight ? 'light' : 'dark' });
   const url = svgDataUrl(svg);
   return { title, image: url.length > MAX_PICTURE_CHARS ? '' : `![${diagramName(view)}](${url})` };
 }

@@ -2,6 +2,7 @@
 import type { HostMessage, PinnedNote, QuotedPassages, ViewMessage, WhatIfState } from '../../../../src/rpc/messages';
 import type { NoteDefaults, NoteOffer, NoteQuery, NoteToWrite, NoteWritten } from '../../../../src/rpc/note-draft';
 import type { VariantList, VariantOutcome } from '../../../../src/rpc/variants';
+import type { PictureScene } from '../../../../src/rpc/picture';
 
 /** The part of the view state that outlives a reload. */
 export interface PageState {
@@ -25,6 +26,8 @@ export class Page {
   defaults: NoteDefaults | undefined;
   /** The commands that the host has sent. */
   commands: string[] = [];
+  /** How the shown picture differs from a plain space-time diagram. */
+  scene: Partial<PictureScene> = {};
   /** The errors in the note form. */
   formErrors: string[] = [];
 
@@ -62,6 +65,7 @@ export class Page {
     else if (message.type === 'goTo') this.goTo(message.event);
     else if (message.type === 'whatIf') [this.whatIf, this.keepTarget] = [message.state.words, message.state.target];
     else if (message.type === 'writeNote') this.offer = message.offer;
+    else if (message.type === 'command' && message.command === 'reportScene') this.reportScene();
     else if (message.type === 'command') this.commands.push(message.command);
     else if (message.type === 'passages') this.quoted = message.quoted;
     else if (message.type === 'predict') this.commands.push('predict');
@@ -70,6 +74,16 @@ export class Page {
     else if (message.type === 'response' && message.id === 2) this.outcome = message.result as VariantOutcome;
     else if (message.type === 'response' && message.id === 4) this.defaults = message.result as NoteDefaults;
     else if (message.type === 'response') this.onNoteWritten(message.result as NoteWritten);
+  }
+
+  private reportScene(): void {
+    const lists = { laneOrder: [], hiddenLanes: [], pins: [], places: [], folds: [], parts: {} };
+    const view = { spacing: 'even', timeDirection: 'down', clocks: 'recorded', dark: false, unplaced: -1 } as const;
+    this.send({
+      type: 'picture',
+      use: 'report',
+      scene: { run: this.run, step: this.step, ...lists, ...view, ...this.scene },
+    });
   }
 
   private onNoteWritten({ problem }: NoteWritten): void {

@@ -66,6 +66,7 @@ export class FakeWindow {
   textEditor: { readonly document: TextDocument; readonly selection: object } | undefined;
   readonly visibleEditors: object[] = [];
   /** Returns the item of a list that the user selects. */
+  pickItems = (items: { label: string; picked?: boolean }[]): object[] => items.filter(({ picked }) => picked);
   pickItem = (items: { label: string; description?: string }[], _title?: string): object | undefined => items[0];
   readonly trees = new Map<string, TreeProvider>();
   /** The warnings and errors that the user sees, and the errors in the log. */
@@ -337,8 +338,8 @@ export class FakeWindow {
           ? new Promise((resolve) => this.offers.push({ action, select: () => resolve(action) }))
           : clock.call(() => void this.notices.push(message)),
       showInputBox: ({ value }: { value: string }) => clock.call(() => value),
-      showQuickPick: (items: { label: string }[], options?: { title?: string }) =>
-        clock.call(() => this.pickItem(items, options?.title)),
+      showQuickPick: (items: { label: string }[], options?: { title?: string; canPickMany?: boolean }) =>
+        clock.call(() => (options?.canPickMany ? this.pickItems(items) : this.pickItem(items, options?.title))),
       createQuickPick: () => createSearchPick(this.query, this.pickedRow),
       showSaveDialog: ({ defaultUri }: { defaultUri?: Uri }) =>
         clock.call(() => {

@@ -12,8 +12,11 @@ import type { Workbench } from '../workbench';
 
 const NOTES = 'club/club-notes.md';
 const BULLET = '    + read after write';
-const FOREIGN = { path: 'club/own-write-vanishes.faultline.svg', text: '<svg xmlns="http://www.w3.org/2000/svg"/>' };
-const PICTURE = 'own-write-vanishes-2.faultline.svg';
+const FOREIGN = {
+  path: 'club/diagrams/own-write-vanishes.club-notes.faultline.svg',
+  text: '<svg xmlns="http://www.w3.org/2000/svg"/>',
+};
+const PICTURE = 'diagrams/own-write-vanishes-2.club-notes.faultline.svg';
 const OWN_NOTE = 'Реплика отстаёт';
 
 export async function annotateStudyNotes(workbench: Workbench): Promise<void> {
@@ -37,10 +40,10 @@ export async function annotateStudyNotes(workbench: Workbench): Promise<void> {
 
   await workbench.reset();
   await (await hoverOnBullet(workbench)).getByText('Insert Diagram').first().click();
-  await page.locator('.view-line', { hasText: PICTURE }).waitFor();
+  await page.locator('.view-line', { hasText: 'Space-time diagram' }).waitFor();
   await workbench.execute('workbench.action.files.save');
   await expect.poll(() => workbench.readFile(NOTES)).toContain(`${BULLET}\n\n      ![Space-time diagram: `);
-  expect(workbench.readFile(NOTES)).toMatch(new RegExp(`> \\*\\*My remark \\(step \\d.*\\):\\*\\* ${OWN_NOTE}`));
+  expect(workbench.readFile(NOTES)).toContain(`> **A · Reader’s note:** ${OWN_NOTE}`);
   expect(workbench.readFile(FOREIGN.path)).toBe(FOREIGN.text);
 
   await workbench.writeFile(
@@ -55,6 +58,9 @@ export async function annotateStudyNotes(workbench: Workbench): Promise<void> {
   const preview = await workbench.webview('.faultline-block .faultline-steps');
   await preview.locator('.faultline-steps button[aria-label="Next"]').click();
   await expect.poll(() => preview.locator('.faultline-words').innerText()).toContain('alice writes “hello”');
+  const image = await preview.locator('.faultline-wide').getAttribute('src');
+  expect(atob(image!.split(',')[1]!)).toContain('remark-letter');
+  expect(await preview.getByText(OWN_NOTE).count()).toBe(1);
   await workbench.screenshot('inserted-diagram');
   await stepThroughExport(workbench);
 }

@@ -1,8 +1,12 @@
 /** Finds the remarks in study notes that were copied from notes that are now private. */
 import { memoize } from '../../base/structures/memoize';
-import { mayShareAuthor, quotedCaption, wordsOfNote } from './inserted-remarks';
+import { contentOfNote, mayShareAuthor } from './inserted-remarks';
 import type { InsertedRemark } from './inserted-remarks';
-import type { ReaderNote } from './notes-file';
+import type { ReaderNote } from '../user/notes-file';
+import { formatLocationHeading } from '../user/location-heading';
+import { sentSuffix } from '../user/sent-heading';
+import { quotedCaption } from './remark';
+import { authorKeyOf } from './remark-comment';
 
 /** A shorter text can be a part of an unrelated remark. */
 const MIN_CONTAINED_CHARS = 20;
@@ -15,13 +19,18 @@ export function privateCopies(
   privateNotes: readonly ReaderNote[],
   sharedNotes: readonly ReaderNote[],
 ): InsertedRemark[] {
-  const wordsOf = memoize(wordsOfNote);
-  return remarks.filter(({ author, location, words }) => {
-    const isByAuthor = (note: ReaderNote): boolean => note.text !== '' && mayShareAuthor(note.author, author);
-    const mayBeSource = ({ heading, text }: ReaderNote): boolean =>
-      location?.endsWith(quotedCaption(heading)) === true || resembles(words, wordsOf(text));
-    if (!privateNotes.filter(isByAuthor).some(mayBeSource)) return false;
-    return !sharedNotes.filter(isByAuthor).some(({ text }) => wordsOf(text) === words);
+  const contentOf = memoize(contentOfNote);
+  return remarks.filter(({ author, comment, location, words }) => {
+    const isByAuthor = (note: ReaderNote): boolean =>
+      note.text !== '' && (mayShareAuthor(note.author, author) || comment?.author === authorKeyOf(note.author));
+    const isSource = ({ text }: ReaderNote): boolean => contentOf(text).textKey === comment?.text;
+    const hasLocation = ({ heading, place }: ReaderNote): boolean =>
+      location?.endsWith(quotedCaption(heading)) === true ||
+      (place?.at !== undefined && comment?.address === formatLocationHeading(place) + sentSuffix(place));
+    const [hidden, shared] = [privateNotes.filter(isByAuthor), sharedNotes.filter(isByAuthor)];
+    if (hidden.length === 0 || shared.some(({ text }) => contentOf(text).words === words)) return false;
+    if (hidden.some(({ text }) => resembles(words, contentOf(text).words))) return true;
+    return hidden.some((note) => isSource(note) || hasLocation(note)) && !shared.some(isSource);
   });
 }
 

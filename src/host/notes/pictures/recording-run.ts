@@ -1,0 +1,151 @@
+/** Prepares a recording for an insertion from its diagram, or reads it again for *Refresh*. */
+import type { CancellationToken, TextDocument, Uri } from 'vscode';
+import { fingerprintOf } from '../../../base/hash';
+import { linkPath } from '../../../notes/markdown/markdown-text';
+import { recordingLinks, reportQuote } from '../../../notes/remarks/recording-text';
+import type { PictureScene } from '../../../rpc/picture';
+import { diagramOriginOf, isWholeDiagram } from '../../../trace/authored-diagram';
+import { filePartOf } from '../../../trace/file-parts';
+import { explainedOf } from '../../../trace/span-report/explained';
+import type { Trace } from '../../../trace/trace';
+import { BUNDLED_SCHEME, isBundled } from '../../bundled-files';
+import { nameInLink } from '../../documents/run-address';
+import { nameOf } from '../../files';
+import type { Host } from '../../host';
+import { notifyIfLong } from '../../notify-if-long';
+import { fileIn, selectedPaths, selectionUri } from '../../recording/joined-logs';
+import type { OpenTrace } from '../../recording/open-trace';
+import { pathBetween } from '../../uris';
+import type { LiveRun } from '../../view/feed';
+import { cachedDraw } from './drawn-run';
+import type { DrawnRun, InsertedRun, Look } from './drawn-run';
+import { hasSource, sourceOf } from './picture-file';
+import type { StoredPicture } from './picture-file';
+import { defaultPictureOf } from './picture-plan';
+import { drawRecording, isInPart, recordingOf } from './recording-picture';
+import { kindOfScene, parseSettings, settingsOf } from './recording-settings';
+import type { RecordingPart } from './recording-settings';
+import { exposureOf, hasFile } from './source-consent';
+
+/** Loads a recording as its editor does. */
+export type LoadRecording = (uri: Uri, cancellation: CancellationToken) => OpenTrace;
+
+export interface ShownRecording {
+  readonly uri: Uri;
+  readonly run: LiveRun;
+  readonly scene: PictureScene;
+}
+
+export async function recordingRun(
+  host: Host,
+  shown: ShownRecording,
+  document: TextDocument,
+): Promise<{ readonly run: InsertedRun; readonly look: Look }> {
+  const { uri, scene } = shown;
+  const { trace } = shown.run;
+  const exposure = await exposureOf(host, { source: 'recording', uri }, [document.uri, defaultPictureOf(document.uri)]);
+  const isLinked = hasFile(uri) && exposure === undefined;
+  const settings = settingsOf(shown.run, scene, selectedPaths(uri));
+  const part = JSON.stringify(settings.part);
+  const recording = recordingOf(trace, settings.part, isLinked);
+  // A trace has its id, whereas the logs of two incidents can have the same name.
+  const extent = explainedOf(trace) ? [] : [nameOf(uri), trace.header.start, trace.length, trace.t[trace.length - 1]];
+  const key = fingerprintOf(part + JSON.stringify(extent));
+  const run: InsertedRun = {
+    source: 'recording',
+    uri,
+    isLinked,
+    name: isLinked ? stemOf(uri) : `recording-${key}`,
+    trace,
+    caption: '',
+    title: recording.title,
+    key,
+    link: isLinked ? linksTo(shown, document) : undefined,
+    quote: reportQuote(recording.title, trace, recording.explanation),
+    notes: [],
+    includes: (event) => isInPart(recording, event),
+    isShownBy: (picture) =>
+      picture.marker.run === key ||
+      (hasSource(picture, uri) && JSON.stringify(parseSettings(picture.marker.settings)?.part) === part),
+    draw: cachedDraw(async (look, letters) => {
+      const cancellation = { isCancellationRequested: false };
+      const drawing = drawRecording(recording, look, letters, cancellation);
+      await notifyIfLong('Drawing the diagram', drawing, () => (cancellation.isCancellationRequested = true));
+      return drawing;
+    }),
+  };
+  return {
+    run,
+    look: {
+      kind: kindOfScene(trace, scene),
+      settings: JSON.stringify(isLinked ? settings : { ...settings, part: {} }),
+    },
+  };
+}
+
+/** Rejects with a message for the user if the picture must stay as it is. */
+export async function storedRecordingRun(
+  host: Host,
+  picture: StoredPicture,
+  load: LoadRecording,
+  cancellation: CancellationToken,
+): Promise<DrawnRun> {
+  const part = parseSettings(picture.marker.settings)?.part;
+  if (part === undefined) throw new Error('its settings are damaged');
+  const source = sourceOf(picture);
+  const uri = part.files === undefined ? source : selectionUri(part.files.map((path) => fileIn(source, path)));
+  if ((await exposureOf(host, { source: 'recording', uri }, [picture.uri])) !== undefined)
+    throw new Error('its recording is private');
+  const loading = load(uri, cancellation);
+  const trace = await readPart(loading, part, cancellation).finally(() => loading.dispose());
+  const recording = recordingOf(trace, part, true);
+  const draw: DrawnRun['draw'] = (look, letters) => drawRecording(recording, look, letters, cancellation);
+  return { source: 'recording', uri, isLinked: true, name: stemOf(uri), trace, caption: '', draw };
+}
+
+async function readPart(
+  loading: OpenTrace,
+  { reference, branches, times, lanes }: RecordingPart,
+  cancellation: CancellationToken,
+): Promise<Trace> {
+  if (times !== undefined) loading.showTimes(times);
+  if (lanes !== undefined) loading.showLanes(lanes);
+  const first = filePartOf(await loaded());
+  if (reference === undefined && first?.reference !== undefined) throw new Error('its file now has several diagrams');
+  const execution = reference === undefined ? 1 : first?.executionOf(reference);
+  if (execution === undefined) throw new Error(`its file no longer has ${reference}`);
+  loading.showExecution(execution, true);
+  const trace = await loaded();
+  if (branches === undefined) return trace;
+  const taken = diagramOriginOf(trace)?.diagram.executions.find(({ name }) => fingerprintOf(name) === branches);
+  if (taken === undefined) throw new Error('the diagram no longer has its branches');
+  return taken.trace();
+
+  async function loaded(): Promise<Trace> {
+    await loading.settled();
+    if (cancellation.isCancellationRequested) throw new Error('reading was cancelled');
+    const [problem] = loading.problems;
+    if (loading.run === undefined || problem !== undefined)
+      throw new Error(problem?.message ?? 'its recording has no events');
+    return loading.run.trace;
+  }
+}
+
+/** A link cannot name a selection of files, so each file gets its own. */
+function linksTo({ uri, run: { info, trace } }: ShownRecording, document: TextDocument): string {
+  const { labels = [], shown = 1 } = info.executions ?? {};
+  const selected = selectedPaths(uri)?.map((path) => fileIn(uri, path));
+  const choice =
+    labels.length > 1 && selected === undefined ? `&${isWholeDiagram(trace) ? 'diagram' : 'execution'}=${shown}` : '';
+  const pathOf = (file: Uri): string => {
+    if (isBundled(file)) return `${BUNDLED_SCHEME}:${linkPath(file.path)}`;
+    return linkPath(document.isUntitled ? nameInLink(file) : pathBetween(document.uri, file) || '.');
+  };
+  return recordingLinks(
+    (selected ?? [uri]).map((file) => ({ name: nameOf(file), href: `${pathOf(file)}#step=0${choice}` })),
+  );
+}
+
+function stemOf(uri: Uri): string {
+  return nameOf(uri).replace(/(?<=.)\..*/, '');
+}

@@ -1,0 +1,66 @@
+/** Collects the notes on a run that an insertion can offer. */
+import type { Uri } from 'vscode';
+import { addressOf } from '../../../notes/remarks/event-address';
+import { quotedCaption } from '../../../notes/remarks/remark';
+import type { Remark } from '../../../notes/remarks/remark';
+import { isSameAuthor } from '../../../notes/user/notes-name';
+import { pinReaderNotes, stepCaptions } from '../../../player/workspace/reader-notes';
+import type { PinnedNote } from '../../../rpc/messages';
+import { withoutOtherParts } from '../../../trace/file-parts';
+import { shownEventCaption } from '../../../trace/story/shown-caption';
+import { stepsOf } from '../../../why/steps';
+import { configuredAuthor } from '../../documents/note-author';
+import { notesFilesOfAll } from '../../documents/notes-files';
+import { authorOf } from '../../documents/notes-target';
+import { forgetIgnoreRules, withPrivateMarks } from '../../documents/private-notes';
+import type { InsertedRun } from './drawn-run';
+import { hasFile } from './source-consent';
+import { remarkBody } from '../../../notes/markdown/inserted-quotes';
+
+/** Resolves to the user's notes and the public notes of other members, in the order of their events. */
+export async function remarksOn(run: InsertedRun, equalVariants: readonly Uri[]): Promise<Remark[]> {
+  const { trace, notes, uri } = run;
+  if (!hasFile(uri)) return [];
+  forgetIgnoreRules();
+  const files = await withPrivateMarks(await notesFilesOfAll([uri, ...equalVariants]));
+  const pinned = files.flatMap((file) =>
+    pinReaderNotes(file.notes, trace, notes).map((note) => ({
+      ...note,
+      isOwn: isSameAuthor(note.author ?? authorOf(file) ?? '', configuredAuthor()),
+    })),
+  );
+  const offered = withoutOtherParts(pinned, trace)
+    .filter(({ text = '', event }) => remarkBody(text) !== '' && (event < 0 || run.includes(event)))
+    .filter(({ isOwn, isPrivate }) => isOwn || !isPrivate);
+  if (offered.length === 0) return [];
+  const describe = createDescriber(run, pinned);
+  return offered
+    .sort((a, b) => a.event - b.event || (a.date ?? '').localeCompare(b.date ?? '', 'en'))
+    .map((note) => ({ ...note, text: note.text!, address: addressOf(trace, note), ...describe(note) }));
+}
+
+function createDescriber(
+  { source, trace, notes }: InsertedRun,
+  readers: readonly PinnedNote[],
+): (note: PinnedNote) => Pick<Remark, 'location' | 'description'> {
+  // The story includes each event with a note, so all readers' notes affect the numbers of its steps.
+  const steps =
+    source === 'scenario'
+      ? stepsOf(
+          trace,
+          [...notes, ...readers].map(({ event }) => event),
+        )
+      : undefined;
+  const captions = stepCaptions(trace, notes);
+  return ({ event, until = event, lane, was }) => {
+    if (lane !== undefined) return { location: `lane ${lane}`, description: `lane ${lane}` };
+    if (event < 0) return { location: 'whole run', description: was };
+    const caption = quotedCaption(steps === undefined ? shownEventCaption(trace, event) : captions(event));
+    if (steps === undefined) return { location: caption, description: `at ${caption}` };
+    const [first, last] = [steps.stepOf(event), steps.stepOf(until)];
+    return {
+      location: `${last > first ? `steps ${first} to ${last}` : `step ${first}`}, ${caption}`,
+      description: `at ${caption}`,
+    };
+  };
+}

@@ -1,0 +1,50 @@
+/**
+ * Converts between an event and its address in a document. The label of a recorded event can contain a query or a line
+ * of a log, so its address has only a fingerprint of that label.
+ */
+import { fingerprintOf } from '../../base/hash';
+import { memoize } from '../../base/structures/memoize';
+import type { PinnedNote } from '../../rpc/messages';
+import { find, matches } from '../../trace/match';
+import type { EventRule } from '../../trace/match';
+import type { Trace } from '../../trace/trace';
+import { fieldsOf, noteRuleFor } from '../user/event-rule';
+import { formatLocationHeading } from '../user/location-heading';
+import { sentSuffix } from '../user/sent-heading';
+import { parseAddress } from './remark-comment';
+
+const HASHED = 'hash:';
+
+export function addressOf(trace: Trace, { event, until, lane }: Pick<PinnedNote, 'event' | 'until' | 'lane'>): string {
+  if (event < 0) return formatLocationHeading({ lane });
+  const location = { at: ruleOf(trace, event), until: until === undefined ? undefined : ruleOf(trace, until) };
+  return formatLocationHeading(location) + sentSuffix(location);
+}
+
+/** Returns -1 for a lane, for the whole run, and for an event that does not occur. */
+export function eventAt(trace: Trace, address: string, end: 'at' | 'until' = 'at'): number {
+  const rule = parseAddress(address)?.[end];
+  if (rule === undefined) return -1;
+  const { name, nth: _nth, branches: _branches, ...unlabelled } = rule;
+  if (name?.startsWith(HASHED) !== true) return find(trace, rule);
+  const hashOf = memoize(hashed);
+  const namesake = matches(trace, unlabelled).find((event) => hashOf(labelsOf(fieldsOf(trace, event))) === name);
+  if (namesake === undefined) return -1;
+  const { name: _name, ...counted } = rule;
+  return find(trace, { ...fieldsOf(trace, namesake), ...counted });
+}
+
+function ruleOf(trace: Trace, event: number): EventRule {
+  const rule = noteRuleFor(trace, event);
+  const { type, name, ...unlabelled } = rule;
+  const isPlain = trace.header.seed !== undefined || (type ?? name) === undefined;
+  return isPlain ? rule : { ...unlabelled, name: hashed(labelsOf(rule)) };
+}
+
+function labelsOf({ type = '', name = '' }: EventRule): string {
+  return `${type}\n${name}`;
+}
+
+function hashed(labels: string): string {
+  return HASHED + fingerprintOf(labels);
+}

@@ -1,0 +1,65 @@
+/** Groups the pictures and remarks of a document into places. The pictures of a place have the same letters. */
+import type { PictureMarker } from '../user/inserted-picture';
+import type { InsertedRemark, Insertions, LinkedPicture } from './inserted-remarks';
+
+/** The different diagrams of one run in one section, and their remarks. */
+export interface Place {
+  readonly run: string;
+  readonly pictures: LinkedPicture[];
+  readonly remarks: InsertedRemark[];
+}
+
+type MarkerOf = (path: string) => Pick<PictureMarker, 'run' | 'kind'> | undefined;
+
+/** A picture without a marker has no place. */
+export function placesOf({ pictures, remarks }: Insertions, markerOf: MarkerOf): Place[] {
+  const places: Place[] = [];
+  const placeOf = new Map<LinkedPicture | undefined, Place>();
+  for (const picture of pictures) {
+    const marker = markerOf(picture.path);
+    if (marker === undefined) continue;
+    const isSibling = ({ path, section }: LinkedPicture): boolean =>
+      section === picture.section && markerOf(path)!.kind !== marker.kind;
+    const previous = places.findLast(({ run }) => run === marker.run);
+    const place: Place = previous?.pictures.every(isSibling)
+      ? previous
+      : { run: marker.run, pictures: [], remarks: [] };
+    if (place !== previous) places.push(place);
+    place.pictures.push(picture);
+    placeOf.set(picture, place);
+  }
+  for (const remark of remarks) {
+    // A merge can put the picture of another run between a remark and its own picture.
+    const own = places.filter(({ run }) => run === remark.comment?.run);
+    const nearest = own.findLast((place) => place.pictures[0]!.line < remark.line) ?? own[0];
+    (remark.comment === undefined ? placeOf.get(remark.picture) : nearest)?.remarks.push(remark);
+  }
+  return places;
+}
+
+/** Returns the remarks that repeat an earlier one of their place, apart from its letter. */
+export function copiesIn({ remarks }: Place): InsertedRemark[] {
+  const keys = remarks.map(({ author, comment, location, words, textKey, isDamaged, letter }) =>
+    JSON.stringify([author, comment?.address ?? location, words, textKey, isDamaged && letter]),
+  );
+  return remarks.filter((_, k) => keys.indexOf(keys[k]!) < k);
+}
+
+/** Returns the remarks of a place that are directly below the picture of another one. */
+export function straysIn({ pictures, remarks }: Place): InsertedRemark[] {
+  return remarks.filter(({ picture }) => picture !== undefined && !pictures.includes(picture));
+}
+
+/** The sentences have no text of a remark, because they can end up in a build log. */
+export function damageWarnings(remarks: readonly InsertedRemark[]): string[] {
+  return remarks
+    .filter(({ isDamaged, picture }) => isDamaged && picture !== undefined)
+    .map(
+      ({ line }) =>
+        `The remark at line ${line + 1} has no mark in its diagram, because its comment is damaged or missing.`,
+    );
+}
+
+export function missingEventWarning({ letter, line }: InsertedRemark): string {
+  return `Remark ${letter} at line ${line + 1} has no mark, because the diagram does not have its event.`;
+}

@@ -1,0 +1,41 @@
+/** A note that is about to be inserted, and its Markdown. */
+import { truncatedLine } from '../../base/wording/text';
+import { quoteOf, remarkBody } from '../markdown/inserted-quotes';
+import { literalText } from '../markdown/markdown-text';
+import type { ReaderNote } from '../user/notes-file';
+import { UNSIGNED, contentOfNote } from './inserted-remarks';
+import { authorKeyOf, formatComment } from './remark-comment';
+
+export interface Remark extends Pick<ReaderNote, 'author' | 'text' | 'isPrivate'> {
+  readonly isOwn: boolean;
+  /** -1 for a lane or the whole run. */
+  readonly event: number;
+  readonly address: string;
+  /** `step 3, “The reply is lost”`, `lane shop` or `whole run`, as in a label of 0.11.0. */
+  readonly location: string;
+  /** Replaces the letter in the label: `at “The reply is lost”` or `lane shop`. Undefined for the whole run. */
+  readonly description: string | undefined;
+}
+
+const MAX_CAPTION_CHARS = 80;
+
+export function quotedCaption(caption: string): string {
+  return `“${truncatedLine(caption.replace(/\s+/g, ' ').replace(/\.$/, ''), MAX_CAPTION_CHARS)}”`;
+}
+
+export function remarkQuote(
+  { author, text, address, description }: Pick<Remark, 'author' | 'text' | 'address' | 'description'>,
+  run: string,
+  letter?: string,
+): string {
+  const name = author ?? UNSIGNED;
+  const described = description === undefined ? name : `${name} (${description})`;
+  const comment = formatComment(
+    { run, author: authorKeyOf(author), text: contentOfNote(text).textKey, address },
+    letter,
+  );
+  return quoteOf(
+    literalText(letter === undefined ? described : `${letter} · ${name}`),
+    `${remarkBody(text)}\n${comment}`,
+  );
+}
