@@ -25,8 +25,12 @@ interface BundledVerdict extends Pick<Sentence, 'text' | 'kind' | 'result'> {
 /** By the id of the model, and then by `remedyKey`. */
 const VERDICTS = bundledVerdicts as { readonly [model: string]: { readonly [key: string]: BundledVerdict } };
 
+export function bundledVerdictOf(world: WorldSpec): BundledVerdict | undefined {
+  return world.model.sources === undefined ? VERDICTS[world.model.id]?.[remedyKey(world)] : undefined;
+}
+
 export function bundledSentence(world: WorldSpec, trace: Trace): Sentence | undefined {
-  const verdict = world.model.sources === undefined ? VERDICTS[world.model.id]?.[remedyKey(world)] : undefined;
+  const verdict = bundledVerdictOf(world);
   if (verdict === undefined) return undefined;
   const { at, atUs, highlight: rules, violated = '', ...words } = verdict;
   const event = find(trace, at);

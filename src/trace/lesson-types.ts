@@ -27,6 +27,8 @@ export interface Lesson {
   failsExpectation?(): boolean;
   /** Whether the run has reached its end, and has checked these invariants. */
   hasChecked?(invariants: readonly string[]): boolean;
+  /** Returns the clauses of `Invariant.missingWork` for these invariants, by default for all. */
+  missingWork?(invariants?: readonly string[]): readonly string[];
   order?(): EffectOrder | undefined;
   recoveries?(): readonly Recovery[] | undefined;
   sentence(): Sentence | undefined;

@@ -8,7 +8,7 @@ import { route } from '../trace/labels/caption-messages';
 import { phraseTextOf } from '../trace/labels/phrases';
 import { filled } from '../trace/labels/template';
 import { listText, nodeText } from '../trace/labels/wording';
-import { matches } from '../trace/match';
+import { find, matches } from '../trace/match';
 import { KIND, labelOf, nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 import type { Repairs } from './fault-effect';
@@ -43,7 +43,7 @@ export function causeOf(
 ): Cause | undefined {
   const startOf = (fault: FaultSpec): number | undefined => faultEvents(fault, all, trace).at(0);
   const parts: Part[] = [
-    ...removed.map((fault) => ({ text: removalText(fault), event: undefined })),
+    ...removed.map((fault) => ({ text: removalText(fault, trace), event: undefined })),
     ...ended.map((fault) => endOf(fault, startOf(fault), trace)),
     ...added.map((fault) => ({ text: clauseOf(fault, startOf(fault), trace), event: startOf(fault) })),
   ].sort((a, b) => (a.event ?? -1) - (b.event ?? -1));
@@ -75,8 +75,8 @@ function followsResponses(trace: Trace, event: number): boolean {
   return responses.length === matches(trace, { kind: 'invoke' }).length && (responses.at(-1) ?? Infinity) < start;
 }
 
-function removalText(fault: FaultSpec): string {
-  if (fault.kind === 'lose') return `${messageRuleText(fault)} is no longer lost`;
+function removalText(fault: FaultSpec, trace: Trace): string {
+  if (fault.kind === 'lose') return `${selectedMessageText(fault, trace) ?? messageRuleText(fault)} is no longer lost`;
   return `the ${fault.kind}${NOUNS.includes(fault.kind) ? '' : ' fault'}${'node' in fault ? ` of ${nodeText(fault.node)}` : ''} is removed`;
 }
 
@@ -118,11 +118,21 @@ function clauseOf(fault: FaultSpec, event: number | undefined, trace: Trace): st
   if (isolated !== undefined)
     return `${withVerb(isolated, 'is', 'are')} disconnected${'untilUs' in fault ? ' and reconnected' : ''}`;
   const isOneMessage = 'nth' in fault && event !== undefined && trace.partner[event]! >= 0;
-  return faultText(fault, { withoutStart: true, message: isOneMessage ? messageText(trace, event) : undefined });
+  return faultText(fault, {
+    withoutStart: true,
+    message: isOneMessage ? messageText(trace, trace.partner[event]!) : selectedMessageText(fault, trace),
+  });
 }
 
-function messageText(trace: Trace, event: number): string {
-  const send = trace.partner[event]!;
+/** Names the message of a fault that has no event, such as a delay beyond the end of the run. */
+function selectedMessageText(fault: FaultSpec, trace: Trace): string | undefined {
+  if (!('nth' in fault) || fault.nth === undefined) return undefined;
+  const { type, from, to, nth } = fault;
+  const send = find(trace, { kind: 'send', nth, ...(type && { type }), ...(from && { from }), ...(to && { to }) });
+  return send < 0 ? undefined : messageText(trace, send);
+}
+
+function messageText(trace: Trace, send: number): string {
   const label = phraseTextOf(trace, send);
   const hasInnerQuote = label?.includes('“', 1);
   if (!label || hasInnerQuote || label.length > MAX_LABEL_CHARS) return messageCaption(captionSourceOf(trace), send);

@@ -1,13 +1,23 @@
 /** Names the assumptions of a model that a run breaks. The real protocol may then not fail. */
+import type { ModelRemark } from '../kernel/api/model';
 import type { WorldSpec } from '../kernel/api/spec';
 import type { Suspect } from '../rpc/why';
 import { taskOf } from '../scenario/tasks';
 import { listText, nodeText } from '../trace/labels/wording';
+import { matches } from '../trace/match';
 import { KIND, labelOf, nodeOf } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
 
+export interface Assumption {
+  readonly statement: string;
+  /** The statement with its explanation. */
+  readonly text: string;
+  /** `harm`: it explains a changed result or a new violation, if the run has one. */
+  readonly decides: 'result' | 'harm' | 'nothing';
+}
+
 /** Returns the model's remarks, and the assumptions that a run breaks more often than any `original`. */
-export function assumptionsBrokenIn(world: WorldSpec, trace: Trace, original?: Trace): string[] {
+export function assumptionsBrokenIn(world: WorldSpec, trace: Trace, original?: Trace): Assumption[] {
   const added = (list: (run: Trace) => string[]): string[] => {
     const [now, before] = [list(trace), original === undefined ? [] : list(original)];
     const count = (all: readonly string[], name: string): number => all.filter((each) => each === name).length;
@@ -18,7 +28,7 @@ export function assumptionsBrokenIn(world: WorldSpec, trace: Trace, original?: T
   // So does the answer of a task, which describes the recovery from that crash.
   const isCrashExplained = hang !== undefined || taskOf(world) !== undefined;
   const isNamed = ({ reason }: EventDetails['lose']): boolean => !isCrashExplained || reason !== 'receiver-down';
-  const lines = assumptionLines(
+  const { arrival, crashes } = faultAssumptions(
     world,
     added((run) =>
       lossesOf(run, run.length)
@@ -27,8 +37,38 @@ export function assumptionsBrokenIn(world: WorldSpec, trace: Trace, original?: T
     ),
     added((run) => eventsOf(run, KIND.crash, run.length).map((event) => nodeOf(run, event))),
   );
-  const remarks = [world.model.setupRemark?.(world, trace), world.model.lostWriteRemark?.(world, trace)];
-  return [...[...remarks, hang].filter((remark) => remark !== undefined), ...lines];
+  const { model } = world;
+  const setup = model.setupRemark?.(world, trace);
+  const isOldSetup = setup && original && textOf(setup) === textOf(model.setupRemark!(world, original) ?? '');
+  const hasViolation = eventsOf(trace, KIND.violation, trace.length).length > 0;
+  return [
+    assumptionOf(setup, isOldSetup ? 'harm' : 'result'),
+    assumptionOf(model.lostWriteRemark?.(world, trace), 'result'),
+    assumptionOf(hang, 'result'),
+    assumptionOf(hasViolation ? model.timingRemark?.(trace) : undefined, 'harm'),
+    assumptionOf(arrival, arrival && couldRetry(world, trace) ? 'harm' : 'nothing'),
+    ...crashes.map((crash) => assumptionOf(crash, 'harm')),
+  ].filter((each) => each !== undefined);
+}
+
+function assumptionOf(remark: ModelRemark | undefined, decides: Assumption['decides']): Assumption | undefined {
+  if (remark === undefined) return undefined;
+  return { statement: typeof remark === 'string' ? remark : remark[0], text: textOf(remark), decides };
+}
+
+function textOf(remark: ModelRemark): string {
+  return typeof remark === 'string' ? remark : remark.join(' ');
+}
+
+/** Whether a retry could deliver a lost `reliable` message. After a permanent fault, a real system loses it too. */
+function couldRetry({ model }: WorldSpec, trace: Trace): boolean {
+  return eventsOf(trace, KIND.lose, trace.length).some((event) => {
+    const { type, reason, to } = trace.detail(event) as EventDetails['lose'];
+    if (model.messages[type]?.reliable !== true || reason === 'in-flight') return false;
+    if (reason !== 'partition' && reason !== 'receiver-down') return true;
+    const ends = matches(trace, reason === 'partition' ? { kind: 'heal' } : { kind: 'restart', node: to });
+    return ends.some((end) => end > trace.partner[event]!);
+  });
 }
 
 /** Returns the assumptions that the causes of a violation break. */
@@ -41,24 +81,28 @@ export function brokenAssumptions(
   const invariant = world.model.invariants.find(({ id }) => id === labelOf(trace, violation));
   const losses = invariant?.failsDespiteRetry ? [] : lossesOf(trace, violation);
   const faults = causes.flatMap(({ removal }) => (removal.of === 'fault' ? world.faults[removal.index]! : []));
-  const lines = assumptionLines(
+  const { arrival, crashes } = faultAssumptions(
     world,
     losses.filter((loss) => causes.some((cause) => loses(world, cause, loss))).map(({ type }) => type),
     faults.flatMap((fault) => (fault.kind === 'crash' ? fault.node : [])),
   );
   const timing = world.model.timingRemark?.(trace);
-  return timing === undefined ? lines : [...lines, timing];
+  return [arrival, ...crashes, timing].flatMap((remark) => (remark === undefined ? [] : textOf(remark)));
 }
 
-function assumptionLines({ model, nodes }: WorldSpec, lost: readonly string[], crashed: readonly string[]): string[] {
+function faultAssumptions(
+  { model, nodes }: WorldSpec,
+  lost: readonly string[],
+  crashed: readonly string[],
+): { arrival: ModelRemark | undefined; crashes: ModelRemark[] } {
   const types = [...new Set(lost)].filter((type) => model.messages[type]?.reliable === true);
-  const crashes = crashed.flatMap((node) => {
+  const crashes = [...new Set(crashed)].flatMap((node): ModelRemark[] => {
     const { ifCrashed } = model.roles[nodes.find(({ id }) => id === node)!.role]!;
-    return ifCrashed === undefined ? [] : `This model assumes that ${nodeText(node)} does not crash. ${ifCrashed}`;
+    return ifCrashed === undefined ? [] : [[`This model assumes that ${nodeText(node)} does not crash.`, ifCrashed]];
   });
   const nouns = new Set(types.map((type) => `every ${model.messages[type]!.noun ?? type}`));
   const arrival = `This model assumes that ${listText([...nouns], Infinity)} arrives.`;
-  return [...(types.length === 0 ? [] : [`${arrival} ${model.ifLost}`]), ...new Set(crashes)];
+  return { arrival: types.length === 0 ? undefined : [arrival, model.ifLost!], crashes };
 }
 
 /** A message that is in flight at the end of the run is not lost. */

@@ -17,8 +17,7 @@ import type { Lab } from './experiment';
 import { findFaultEffect } from './fault-effect';
 import type { FaultEffect } from './fault-effect';
 import { checkLuck } from './luck';
-import { stepMissingFrom } from './missing-step';
-import type { MissingStep } from './missing-step';
+import { missingWorkText, workOf } from './missing-work';
 import { violationEvents, violationsIn } from './property';
 import { without } from './suspects';
 
@@ -52,7 +51,7 @@ export interface Recurrence {
 export interface CounterExperiment {
   readonly faultEnds: readonly FaultEnd[];
   readonly avoided?: AvoidedViolation | undefined;
-  readonly missingStep?: MissingStep | undefined;
+  readonly missingWork?: string | undefined;
   readonly recurrence?: Recurrence | undefined;
   readonly controls?: readonly ControlRunResult[];
   readonly faultEffect?: FaultEffect | undefined;
@@ -137,19 +136,19 @@ function* delayMessages(lab: Lab, goal: Goal, types: readonly string[]): Generat
 function* removeFaults(
   lab: Lab,
   suspects: readonly number[],
-): Generator<void, Pick<CounterExperiment, 'avoided' | 'missingStep'>> {
+): Generator<void, Pick<CounterExperiment, 'avoided' | 'missingWork'>> {
   const { scenario } = lab;
   const removed = suspects.slice(-MAX_REMOVED).reverse();
   if (!lab.affords(removed.length)) return {};
-  let missingStep: MissingStep | undefined;
+  let missingWork: string | undefined;
   for (const index of removed) {
     const world = without(scenario.world, [{ of: 'fault', index }]);
     const trial = yield* lab.run(world);
     if (trial === undefined) continue;
-    missingStep ??= yield* stepMissingFrom(lab, trial.trace);
+    missingWork ??= missingWorkText(lab.trace, workOf(world, trial.trace));
     const [violation] = violationsIn({ scenario: { ...scenario, world }, trace: trial.trace });
     if (violation !== undefined)
-      return { avoided: { fault: scenario.world.faults[index]!, text: violation.text }, missingStep };
+      return { avoided: { fault: scenario.world.faults[index]!, text: violation.text }, missingWork };
   }
-  return { missingStep };
+  return { missingWork };
 }

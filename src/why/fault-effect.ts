@@ -3,18 +3,19 @@ import type { FaultSpec } from '../kernel/api/spec';
 import { continuedMilestones, milestonesOf } from '../scenario/run/milestones';
 import type { Milestones } from '../scenario/run/milestones';
 import type { Lab } from './experiment';
-import { stepMissingFrom } from './missing-step';
-import type { MissingStep } from './missing-step';
+import { workOf } from './missing-work';
+import type { Work } from './missing-work';
 import { violationsIn } from './property';
 import { without } from './suspects';
 import { skippedCrash } from './work-done';
 
 /** Plain data, so a worker can return it. */
 export interface FaultEffect {
-  readonly missingStep: MissingStep | undefined;
+  /** The work of the run without these faults. */
+  readonly work: Work;
   /** Whether the run without these faults has a violation. */
   readonly hidesViolation: boolean;
-  readonly skippedCrash: MissingStep | undefined;
+  readonly skippedCrash: FaultSpec | undefined;
   /** Absent if the run without these faults is the original. */
   readonly withoutFaults?: Milestones;
 }
@@ -29,6 +30,11 @@ export function extraFaults(faults: readonly FaultSpec[], original: readonly Fau
     const old = partners[index];
     return old === undefined || (hasEnd(old) && !hasEnd(faults[index]!));
   });
+}
+
+/** Whether a run removes a fault of the original, or ends a permanent one. A control can do neither. */
+export function hasRepair(faults: readonly FaultSpec[], original: readonly FaultSpec[]): boolean {
+  return extraFaults(original, faults).length > 0;
 }
 
 function hasEnd(fault: FaultSpec): boolean {
@@ -81,7 +87,7 @@ export function* findFaultEffect(lab: Lab, faults: readonly number[]): Generator
   return {
     withoutFaults: (isPending ? yield* continuedMilestones(scenario) : undefined) ?? drawn,
     skippedCrash: skippedCrash(lab, { scenario, trace: trial.trace }),
-    missingStep: yield* stepMissingFrom(lab, trial.trace),
+    work: workOf(scenario.world, trial.trace),
     hidesViolation: violationsIn({ scenario, trace: trial.trace }).length > 0,
   };
 }

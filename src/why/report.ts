@@ -119,7 +119,9 @@ function outcomeLines(outcome: ObservedOutcome, verdict: string | undefined): st
 
 function reportLines(report: WhyReport, steps: Steps, verdict: string | undefined): string[] {
   const { outcome } = report;
-  const [effects, assumptions] = outcome ? [effectLines(outcome), outcome.assumptions] : [[], []];
+  const [effects, assumptions] = outcome
+    ? [effectLines(outcome), outcome.assumptions.map(({ text }) => text)]
+    : [[], []];
   if (report.violation === undefined) {
     const { failure, caveats = [], recoveries = [], safeguards } = report;
     const stated = outcome && recoveries.length === 0 ? outcomeLines(outcome, verdict) : [...recoveries, ...effects];

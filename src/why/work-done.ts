@@ -9,8 +9,6 @@ import type { Scenario } from '../scenario/scenario';
 import { find } from '../trace/match';
 import { KIND } from '../trace/trace';
 import type { EventDetails, Trace } from '../trace/trace';
-import { stepBeforeCrash } from './missing-step';
-import type { MissingStep } from './missing-step';
 
 interface Run {
   readonly scenario: Scenario;
@@ -85,11 +83,10 @@ export function untriggeredFault(run: Run, original: Run): FaultSpec | undefined
   return unmatchedIn(run).find((each) => keys.has(JSON.stringify(each)));
 }
 
-/** If that fault is a crash, returns the step that no longer leads to it. */
-export function skippedCrash(run: Run, original: Run): MissingStep | undefined {
+/** Returns that fault if it is a crash. */
+export function skippedCrash(run: Run, original: Run): FaultSpec | undefined {
   const fault = nodesWithTriggeredCrash(run).length === 0 ? undefined : untriggeredFault(run, original);
-  if (fault?.kind !== 'crash' || !('event' in fault)) return undefined;
-  return stepBeforeCrash(fault.node, fault.event, run.trace, original.trace);
+  return fault?.kind === 'crash' ? fault : undefined;
 }
 
 /** Returns the node of an untriggered crash, unless another fault crashes it. */

@@ -93,7 +93,7 @@ describe('what-ifs', () => {
     expect([settings, controls[1]!.label]).toEqual([[], 'Idempotency key']);
     const gesture = { do: 'set-controls', controls, positions: [controls[0]!.own, 1] } as const;
     const event = openRun(run, PHONE_PX).trace.kind.indexOf(KIND.lose);
-    const outcome = expect.stringMatching(/charged only once|no order is charged twice/);
+    const outcome = expect.stringMatching(/charged only once|No order is charged twice/);
     expect(runWhatIf({ scenario, gesture })).toMatchObject({
       run: {
         whatIf: { verdict: { kind: 'remedy', text: outcome } },
@@ -165,7 +165,7 @@ describe('what-ifs', () => {
     const { trace } = openRun(run, PHONE_PX);
     const event = trace.kind.findIndex((kind, i) => kind === KIND.send && labelOf(trace, i) === 'Done');
     expect(runWhatIf({ scenario: run.whatIf!.scenario, gesture: { do: 'lose', event } })).toMatchObject({
-      run: { decisive: { verdict: expect.stringMatching(/a new failure: 120 in total, instead of 150\./) } },
+      run: { decisive: { verdict: expect.stringMatching(/\. 120 in total, instead of 150\./) } },
     });
   });
 

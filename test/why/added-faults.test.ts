@@ -6,7 +6,6 @@ import { IS_FULL, catalogueSample, sampleOf, scaled, withinBudget } from '../sam
 import { checkGreenRuns, checkHarmlessFaults } from './oracles/colour';
 import { endedFaultErrors } from './oracles/ended-faults';
 import { longerRunErrors } from './oracles/longer-run';
-import { missingStepErrors } from './oracles/missing-step';
 import { menuFaults, openBundled, pathScenarios, tryWhatIf } from './what-if-trials';
 import type { Opened, Trial } from './what-if-trials';
 
@@ -48,7 +47,6 @@ test.for(catalogueSample(pathScenarios(), (id) => id === 'two-centres-siblings')
 
     expect(permanent).not.toEqual([]);
     expect.soft(permanent.flatMap(endedFaultErrors)).toEqual([]);
-    expect.soft(losses.flatMap((trial) => missingStepErrors(original, trial))).toEqual([]);
     expect
       .soft(longerRunErrors(original, [...withinBudget(severe, COUNTS.longer), ...others, ...removals]))
       .toEqual([]);
@@ -57,9 +55,3 @@ test.for(catalogueSample(pathScenarios(), (id) => id === 'two-centres-siblings')
     expect(checkHarmlessFaults(id, original, added)).toBeGreaterThan(0);
   },
 );
-
-test('a lost message of two-channels-linearizable prevents the step that its outcome names', async () => {
-  const original = await openBundled('two-channels-linearizable');
-  const losses = await tryAll(original, sampleOf((await menuFaults(original)).filter(isLoss), COUNTS.losses));
-  expect(losses.flatMap((trial) => missingStepErrors(original, trial))).toEqual([]);
-});

@@ -16,7 +16,7 @@ const ISOLATED = {
 async function remarksOf(id: string, ...added: FaultSpec[]): Promise<string[]> {
   const { draft, run } = await openBundled(id);
   const world = { ...draft.scenario.world, faults: [...draft.scenario.world.faults, ...added] };
-  return assumptionsBrokenIn(world, runScenario({ ...draft.scenario, world }).trace, run.trace);
+  return assumptionsBrokenIn(world, runScenario({ ...draft.scenario, world }).trace, run.trace).map(({ text }) => text);
 }
 
 test.each<[string, FaultSpec, string]>([

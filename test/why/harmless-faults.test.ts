@@ -18,7 +18,7 @@ test('a quorum tolerates a lost Put: the bar, the ring and the tracks stay green
   expect(violatedIn(changed)).toEqual(['replicas-converge']);
   expect(changed.bar).toMatchObject({
     kind: 'remedy',
-    text: expect.stringMatching(/replica-3 has nothing.*No read is stale/),
+    text: expect.stringMatching(/No read is stale.*replica-3 has nothing/),
   });
   expect(sentenceOf(changed.run.trace)?.kind).toBe('remedy');
   const { draft } = changed;

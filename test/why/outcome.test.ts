@@ -163,7 +163,7 @@ test('the new violation is chosen over the old one', async () => {
   expect(eventCaption(run.trace, newViolation!)).toBe('120 in total, instead of 150');
   expect(sentenceOf(run.trace)).toMatchObject({
     event: newViolation,
-    text: expect.stringMatching(/new failure: 120 in total, instead of 150\./),
+    text: expect.stringMatching(/\. 120 in total, instead of 150\./),
     kind: 'failure',
   });
 });

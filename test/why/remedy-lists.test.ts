@@ -76,8 +76,10 @@ test('the list of the verdicts that a what-if can borrow is current', { timeout:
     // A drag passes the scenario's own position.
     const isReachable =
       scenario.controls !== undefined || families.filter((each) => each === familyOf(scenario)).length > 1;
+    // A what-if also looks up its lesson, for the work that the verdict marks.
+    const isNeeded = isReachable || rankOf(id) === 0;
     // The verdict of a figure of several runs is not about one of them.
-    if (verdict === undefined || !isReachable || (panels?.is === 'runs' && !bundledRemedyOf(world))) continue;
+    if (verdict === undefined || !isNeeded || (panels?.is === 'runs' && !bundledRemedyOf(world))) continue;
     const { trace } = runScenario(scenario);
     expect(
       sentenceOf(trace),

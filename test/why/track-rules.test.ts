@@ -168,12 +168,12 @@ describe('a changed run', () => {
     });
   });
 
-  test('names the step that a fault prevents beside a remedy', SLOW, async () => {
+  test('names the work that a fault prevents beside a remedy', SLOW, async () => {
     const original = await openBundled('two-channels-race');
     const changed = (await tryWhatIf(original, { do: 'lose', event: sendOf(original, 'Job') }))!;
     const { positions, result } = (await cellsOf(original, changed)).at(-1)!;
     expect(result).toBe('protected harm');
-    expect((await move(original, changed, positions))!.text).toContain('never publishes');
+    expect((await move(original, changed, positions))!.text).toContain('No job runs');
   });
 
   test('names the operation that times out despite a remedy', async () => {

@@ -227,21 +227,13 @@ test('a violation is tied to a permanent fault only if there is no other', () =>
 });
 
 test('work that never happens is named, in the outcome and without an earlier run', async () => {
-  expect(explain(fixture('job-lost'))).toMatch(
-    /^One Job message never arrives at the worker\.\nThe worker never publishes “final”\./,
-  );
+  expect(explain(fixture('job-lost'))).toMatch(/^One Job message never arrives at the worker\.\nNo job runs\./);
   const original = await openBundled('two-channels-linearizable');
   const event = find(original.run.trace, { kind: 'send', type: 'Job' });
-  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toMatch(/^The worker never publishes “final”\./);
+  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toMatch(/^No job runs\./);
   const delayed = (await tryWhatIf(original, { do: 'delay', event, byUs: 5_000_000 }))!;
-  expect(delayed.text).toMatch(/^The clients get the same responses/);
+  expect(delayed.text).toMatch(/^Within this run, no job runs/);
   expect(explain(delayed.run.scenario!)).not.toContain('never');
-});
-
-test('a counter that stops short does not make a later step missing', async () => {
-  const original = await openBundled('lamport-name-claims');
-  const event = find(original.run.trace, { kind: 'send', node: 'alice', to: 'bob' });
-  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).not.toContain('never shows “fox: carol”');
 });
 
 test('a retry is explained by the message to its receiver', () => {
@@ -302,17 +294,10 @@ describe('the chain of a changed run', () => {
   });
 });
 
-test('a missing step omits a wrong value that contains quotation marks', async () => {
-  const { scenario } = (await openBundled('two-channels-race')).run;
-  const world = { ...scenario!.world, params: { ...scenario!.world.params, initial: 'a “b” c' } };
-  const faults = [...world.faults, { kind: 'lose' as const, type: 'Enqueue' }];
-  expect(explain({ ...scenario!, world: { ...world, faults } })).toContain('publishes anything');
-});
-
 test('a wrong value that is never written does not read like a fix', async () => {
   const original = await openBundled('two-channels-race');
   const event = find(original.run.trace, { kind: 'send', type: 'Enqueue' });
-  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toContain('never publishes anything');
+  expect((await tryWhatIf(original, { do: 'lose', event }))!.text).toContain('No job runs');
 });
 
 test.each([

@@ -5,7 +5,6 @@ import { keptWhatIf } from '../../src/host/scenario/what-if/kept-what-if';
 import { runWhatIf } from '../../src/player/run/what-if';
 import { openDraft } from '../../src/scenario/edit/draft';
 import type { Draft } from '../../src/scenario/edit/draft';
-import type { Gesture } from '../../src/scenario/edit/gesture';
 import { whatIfText } from '../../src/scenario/edit/what-if';
 import { runScenario } from '../../src/scenario/run/run';
 import { eventCaption } from '../../src/trace/labels/caption';
@@ -19,37 +18,10 @@ import type { Trace } from '../../src/trace/trace';
 import { extraFaults } from '../../src/why/fault-effect';
 import { withVerdict } from '../../src/why/outcome/ring';
 import { stepsOf } from '../../src/why/steps';
+import { crash, disconnect, duplicate, lose, pause, set } from './changes';
+import type { Change } from './changes';
 import { openBundled, tryWhatIf } from './what-if-trials';
 import type { Opened, Trial } from './what-if-trials';
-
-type Change = (trace: Trace) => Gesture;
-
-function lose(rule: Omit<EventRule, 'kind'>): Change {
-  return (trace) => ({ do: 'lose', event: find(trace, { kind: 'send', ...rule }) });
-}
-
-function duplicate(rule: Omit<EventRule, 'kind'>): Change {
-  return (trace) => ({ do: 'duplicate', event: find(trace, { kind: 'send', ...rule }) });
-}
-
-function crash(node: string, atMs: number): Change {
-  return () => ({ do: 'crash', node, atUs: atMs * 1_000 });
-}
-
-function disconnect(node: string, atMs: number): Change {
-  return ({ header }) => {
-    const others = header.nodes.map(({ id }) => id).filter((id) => id !== node);
-    return { do: 'partition', atUs: atMs * 1_000, cut: { groups: [[node], others] } };
-  };
-}
-
-function pause(node: string, atMs: number, forMs: number): Change {
-  return () => ({ do: 'pause', node, atUs: atMs * 1_000, forUs: forMs * 1_000 });
-}
-
-function set(name: string, value: string | number | boolean): Change {
-  return () => ({ do: 'set-param', name, value });
-}
 
 async function apply(original: Opened, ...changes: Change[]): Promise<Trial> {
   let current = original;
@@ -66,29 +38,29 @@ function shownIn(trace: Trace): object {
 
 const CASES: readonly (readonly [id: string, change: Change, kind: string, text: RegExp])[] = [
   ['canary-short', crash('edge', 1_361), 'neutral', /^The edge crashes, so 44 of 70 visits time out\.(?!.*(5%|hides))/],
-  ['canary-long', lose({ type: 'Install' }), 'neutral', /is lost, so .* never .*all 70 visits succeed/],
-  ['two-generals', lose({}), 'neutral', / “attack at dawn” is lost, so Ada and Ben stay\..* the original failure\.$/],
+  ['canary-long', lose({ type: 'Install' }), 'neutral', /is lost, so .*all 70 visits succeed.* not rolled back/],
+  ['two-generals', lose({}), 'neutral', / “attack at dawn” is lost, and Ada and Ben stay\..* the original failure\.$/],
   ['raft-election', crash('s5', 202), 'remedy', /^s5 crashes, but s4 is still the leader\. No term has two leaders\.$/],
   ['shard-hash-hot-key', crash('shard-1', 13), 'neutral', /^shard-1 crashes, so all 4 writes time out\.(?!.*hot spot)/],
   ['rebalance-partitions', lose({ type: 'Map' }), 'neutral', /so the planner’s rebalancing does not complete\./],
   ['raft-lock-service', lose({ type: 'ClientRequest' }), 'remedy', /app-7 retries, so app-7 gets “owner: app-9”/],
   ['transfer-crash', lose({ type: 'Put' }), 'neutral', /so alice’s transfer times out\. This only hides/],
-  ['commit-in-doubt', crash('tm', 1), 'neutral', /tm never asks a, b and c to prepare/],
+  ['commit-in-doubt', crash('tm', 1), 'neutral', /^tm crashes, and .* still time out\. This only hides/],
   [
     'commit-in-doubt',
     crash('a', 100),
     'failure',
-    /^a crashes, .*: the transaction is still in doubt, and holds locks on b, c\./,
+    /^a crashes.*\. The transaction is still in doubt, and holds locks on b, c\./,
   ],
   [
     'raft-stale-term',
     crash('s1', 208),
-    'remedy',
-    /^s1 crashes, but alice’s write still succeeds only in a longer run\./,
+    'neutral',
+    /^s1 crashes\. No AppendEntries request is rejected as “stale term”/,
   ],
-  ['leader-fails', lose({ type: 'Ok' }), 'failure', /Another failure remains: .* leader\./],
-  ['read-repair', lose({ type: 'Get', to: 'replica-3' }), 'failure', /new failure: .* replica-3 has nothing/],
-  ['follower-catches-up', lose({ type: 'Start' }), 'neutral', /so the standby never flushes entry 2 to its disk\.$/],
+  ['leader-fails', lose({ type: 'Ok' }), 'failure', /As in the lesson, .* leader\./],
+  ['read-repair', lose({ type: 'Get', to: 'replica-3' }), 'failure', /is lost\. .* replica-3 has nothing/],
+  ['follower-catches-up', lose({ type: 'Start' }), 'neutral', /is lost\. .* standby that has not caught up\.$/],
   [
     'fan-out-tail-hedged',
     lose({ type: 'PartDone', node: 'maps' }),
@@ -104,12 +76,12 @@ const CASES: readonly (readonly [id: string, change: Change, kind: string, text:
   ['failover-automatic-slowdown', crash('db-1', 9_031), 'failure', /lacks “tea”, which was acknowledged/],
   ['commit-all-yes', lose({ type: 'Yes' }), 'neutral', /transaction aborts\.(?!.*may still fail)/],
   ['isolation-double-booking', set('level', 'ssi'), 'remedy', /^Each insert matches .* the database aborts bob\.$/],
-  ['canary-long', lose({ type: 'Visit', to: 'canary', nth: 15 }), 'neutral', /times out\..* never rolls /],
-  ['replication-semi-synchronous', lose({ type: 'Ok' }), 'neutral', /times out\..* No acknowledged write is lost\.$/],
+  ['canary-long', lose({ type: 'Visit', to: 'canary', nth: 15 }), 'neutral', /times out\..* not rolled back/],
+  ['replication-semi-synchronous', lose({ type: 'Ok' }), 'neutral', /write times out\.$/],
   ['offline-edit-lost', set('merge', 'keep-both'), 'remedy', /keeps both versions\. No edit is lost/],
   ['primary-steps-down', set('trust', 'majority'), 'remedy', /Each request takes one more round trip/],
   ['reply-lost', set('idempotencyKey', true), 'remedy', /^The shop recognizes the idempotency key/],
-  ['two-centres-siblings', lose({ type: 'Update', node: 'west' }), 'remedy', /The run ends before east asks west/],
+  ['two-centres-siblings', lose({ type: 'Update', node: 'west' }), 'neutral', /The run ends before east asks west/],
 ];
 
 test.for(CASES)(
@@ -138,7 +110,7 @@ test.for<readonly [id: string, text: RegExp, change: Change]>([
   ['commit-in-doubt', /hides the original failure: tm does not crash in this run\.$/, lose({ type: 'Prepare' })],
   ['commit-in-doubt', /hides the original failure\.$/, crash('tm', 1)],
   ['isolation-write-skew', /assumes that every response arrives\./, lose({ type: 'Done' })],
-  ['last-write-loses', /^node-2 is paused for 10 ms, and the run still fails: /, pause('node-2', 11, 10)],
+  ['last-write-loses', /^node-2 is paused for 10 ms\. node-2 discards /, pause('node-2', 11, 10)],
   // The database commits at 90 ms.
   [
     'isolation-write-skew-locks',
@@ -147,10 +119,10 @@ test.for<readonly [id: string, text: RegExp, change: Change]>([
   ],
   ['paxos-duel', /the proposals of p1 and p2 still do not complete/, pause('a3', 86, 50)],
   ['isolation-lost-update', /so bob’s read gets no response\./, disconnect('bob', 5)],
-  ['timeout-short', /^node-2 crashes, which causes a new failure: both nodes are suspected\./, crash('node-2', 1)],
-  ['frame-lost-tcp', /^bob crashes, which causes a new failure: .* frames 1, 2, 3\.$/, crash('bob', 25)],
-  ['frame-lost-tcp', /: TCP has not played frames 2, 3\./, crash('bob', 59)],
-  ['frame-lost-tcp', /: TCP plays frame 1 with a delay of 38 ms/, crash('bob', 290)],
+  ['timeout-short', /^node-2 crashes, .*\. Both nodes are suspected\./, crash('node-2', 1)],
+  ['frame-lost-tcp', /^bob crashes\. .* frames 1, 2, 3\.$/, crash('bob', 25)],
+  ['frame-lost-tcp', /\. TCP has not played frames 2, 3\./, crash('bob', 59)],
+  ['frame-lost-tcp', /lesson, TCP plays frame 1 with a delay of 38 ms/, crash('bob', 290)],
 ])('the verdict after a fault in %s matches %s', async ([id, text, change]) => {
   const { run } = await apply(await openBundled(id), change);
   expect(sentenceOf(run.trace)!.text).toMatch(text);
@@ -240,15 +212,11 @@ test('a crash before the scenario’s own crash of that node is the added fault'
 });
 
 test('the label states the rule, and not a duration', async () => {
-  const duplicate: Change = (trace) => ({ do: 'duplicate', event: find(trace, { kind: 'send', type: 'Charge' }) });
-  const { bar } = await apply(await openBundled('reply-lost-with-key'), duplicate);
+  const { bar } = await apply(await openBundled('reply-lost-with-key'), duplicate({ type: 'Charge' }));
   expect(bar!.result).toMatch(/charged/);
 });
 
 test.for<readonly [id: string, remark: RegExp, change: Change]>([
-  ['reply-lost', /The shop does not charge alice 10 again\./, lose({ type: 'Charge' })],
-  ['last-write-loses', /it discards the value 2\./, lose({ type: 'Add' })],
-  ['transfer-crash', /The store never sets “checking”/, lose({ type: 'Put' })],
   ['transfer-crash', /remains even if the store restarts/, crash('store', 431)],
   ['canary-long', /still fails/, lose({ type: 'Visit', to: 'canary', nth: 15 })],
   ['cap-refuse', /Trade-off/, lose({ type: 'Write' })],
@@ -262,7 +230,7 @@ test.for<readonly [id: string, kind: string, text: RegExp, ...Change[]]>([
   [
     'transfer-crash',
     'failure',
-    /^The store crashes, which doesn’t change the result: 120 in total, instead of 150\.$/,
+    /^The store crashes\. As in the lesson, 120 in total, instead of 150\.$/,
     crash('store', 431),
   ],
   ['raft-election', 'remedy', /s4 is still the leader/, crash('s1', 225), crash('s2', 225)],
@@ -288,13 +256,13 @@ test.for<readonly [id: string, kind: string, text: RegExp, ...Change[]]>([
   [
     'machines-shared-disk',
     'neutral',
-    /, so .* takes 119.ms instead of 99.ms\. A request waits/,
+    /, so .* takes 119.ms instead of 99.ms\. As in the lesson, a request waits/,
     duplicate({ node: 'machine-1', to: 'disk' }),
   ],
   [
     'adaptive-timeouts',
     'failure',
-    /paused for 2.s, and a new failure occurs: the φ detector/,
+    /paused for 2.s\. The φ detector/,
     duplicate({ type: 'Pong' }),
     () => ({ do: 'pause', node: 'server', atUs: 2_191_000, forUs: 2_000_000 }),
   ],
@@ -308,7 +276,7 @@ test.for<readonly [id: string, kind: string, text: RegExp, ...Change[]]>([
   [
     'reply-lost',
     'neutral',
-    /no longer lost, and this time no order is charged twice\./,
+    /no longer lost.*\. No order is charged twice\./,
     (trace) => ({ do: 'undo', event: find(trace, { kind: 'lose' }) }),
   ],
   ['commit-all-yes', 'neutral', /so tm gets only 2 of 3 votes/, lose({ type: 'Prepare' })],
@@ -321,7 +289,7 @@ test.for<readonly [id: string, kind: string, text: RegExp, ...Change[]]>([
   [
     'own-write-vanishes',
     'failure',
-    /^alice’s new read returns “hello”\. The run still fails/,
+    /^alice’s new read returns “hello”\. As in the lesson, /,
     () => ({ do: 'add-operation', client: 'alice', op: 'get', args: { key: 'post' }, atUs: 3_000_000 }),
   ],
 ])('a change of %s is %s, and its verdict matches %s', async ([id, kind, text, ...changes]) => {

@@ -250,6 +250,11 @@ export interface Invariant {
   check(view: WorldView): Finding | undefined;
   /** At the end of a run: the reason why `check` did not cover this run, if any. The verdict is then "not checked". */
   skipped?(view: WorldView): string | undefined;
+  /**
+   * At the end of a run: the absent work without which `held` says nothing, as a clause: `no job runs`. A what-if that
+   * removes this work is not green. Unlike `skipped`, it does not affect an expectation.
+   */
+  missingWork?(view: WorldView): string | undefined;
 }
 
 /** The parts of a scenario that a design choice can depend on. */
@@ -282,7 +287,7 @@ export interface DesignChoice {
   /** Whether a setup has the technique, if `params` are only an example or need other settings. A track is then green. */
   readonly isInEffect?: (setup: Setup) => boolean;
   /** Whether the result of a failed operation is a refusal that the technique intends. */
-  readonly isRefusal?: (result: unknown) => boolean;
+  readonly isRefusal?: (result: unknown, log: EventLog) => boolean;
   /** Restricts the scenarios in which it is a remedy. */
   readonly applies?: (setup: Setup) => boolean;
   /** Whether the events of a run show that the failure has a cause that this technique does not address. */
@@ -306,6 +311,9 @@ export interface DesignChoice {
   /** The bundled scenario that shows it, as `chapter/id`. */
   readonly scenario?: string;
 }
+
+/** Full sentences. The result bar has the statement, and *Why* also has the explanation. */
+export type ModelRemark = string | readonly [statement: string, explanation: string];
 
 export interface Model {
   /** As written in scenario files. */
@@ -337,12 +345,12 @@ export interface Model {
   readonly messages: { readonly [type: string]: MessageSpec };
   /** What a real system does if a `reliable` message is lost, in full sentences. */
   readonly ifLost?: string;
-  /** States, in full sentences, a timing assumption that a run breaks. *Why* shows it for a changed run. */
-  readonly timingRemark?: (log: EventLog) => string | undefined;
+  /** States, in full sentences, a timing assumption that a run breaks. A changed run with a violation shows it. */
+  readonly timingRemark?: (log: EventLog) => ModelRemark | undefined;
   /** Explains, in full sentences, a setup whose result is easy to misread. The outcome shows it as a remark. */
-  readonly setupRemark?: (setup: Setup, log: EventLog) => string | undefined;
+  readonly setupRemark?: (setup: Setup, log: EventLog) => ModelRemark | undefined;
   /** If a run hangs only because of a simplification: that simplification and what a real system does, in full sentences. */
-  readonly hangRemark?: (setup: Setup, log: EventLog) => string | undefined;
+  readonly hangRemark?: (setup: Setup, log: EventLog) => ModelRemark | undefined;
   /** Names, in full sentences, a lost write that no invariant checks. A what-if with this remark is red. */
   readonly lostWriteRemark?: (setup: Setup, log: EventLog) => string | undefined;
   readonly operations: { readonly [name: string]: OperationSpec };

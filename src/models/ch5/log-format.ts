@@ -232,7 +232,10 @@ export const model: Model = {
   ifLost: 'A real client would time out, and would not know whether the statement was executed.',
   hangRemark: (setup, log) =>
     lacksRetransmission(setup, log, ['Replicate', 'Fetch', 'Entries'])
-      ? 'This model recovers a lost replication message only at the next write or restart. A real follower reconnects, and resumes at its log position.'
+      ? [
+          'This model recovers a lost replication message only at the next write or restart.',
+          'A real follower reconnects, and resumes at its log position.',
+        ]
       : undefined,
   operations: {
     update: {

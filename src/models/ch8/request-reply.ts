@@ -14,7 +14,8 @@ import { indexBy, sumBy } from '../../base/structures/list-index';
 import { appended, withEntry, withoutEntry, withoutFirst } from '../../base/structures/persistent';
 import type { Finding, Invariant, Model, Monitor, NodeView, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Context, Message, Operation, Process, Timer } from '../../kernel/api/process';
-import { answeredTwice } from '../parts/evidence';
+import type { EventDetails } from '../../kernel/event';
+import { answeredTwice, hasEvent, labelAt } from '../parts/evidence';
 
 const params = {
   timeout: {
@@ -170,6 +171,19 @@ const chargeEvents: Monitor<number[]> = {
   },
 };
 
+function receivesOrderTwice(log: WorldView['log']): boolean {
+  const orders = new Set<string>();
+  return hasEvent(log, 'deliver', (event) => {
+    if (labelAt(log, event) !== 'Charge') return false;
+    const send = log.partner[event]!;
+    const { body } = log.detail(send) as EventDetails['send'];
+    const order = `${log.node[send]} ${(body as Messages['Charge']).order}`;
+    const isRepeated = orders.has(order);
+    orders.add(order);
+    return isRepeated;
+  });
+}
+
 const chargedAtMostOnce: Invariant = {
   id: 'charged-at-most-once',
   summary: 'No order is charged more than once, regardless of retries.',
@@ -190,6 +204,8 @@ const chargedAtMostOnce: Invariant = {
       events: positions.map((position) => view.observe(chargeEvents)[position - 1]!),
     };
   },
+  missingWork: ({ log, params: { idempotencyKey } }) =>
+    idempotencyKey === true && !receivesOrderTwice(log) ? 'the shop receives no repeated request' : undefined,
 };
 
 /** The first operation that returned ok without a charge. A client numbers its orders in the order of invocation. */

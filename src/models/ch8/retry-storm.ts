@@ -11,8 +11,10 @@
 import { appended, withEntry, withoutEntry, withoutFirst } from '../../base/structures/persistent';
 import type { Finding, Invariant, Model, Monitor, ParamValues, WorldView } from '../../kernel/api/model';
 import type { Context, Message, Process, Timer } from '../../kernel/api/process';
+import { KIND } from '../../kernel/event';
+import type { EventDetails } from '../../kernel/event';
 import { DUPLICATE } from '../parts/calls';
-import { occurs } from '../parts/evidence';
+import { hasEvent, occurs } from '../parts/evidence';
 
 const MAX_BACKOFF_US = 60_000_000;
 /** A longer queue can count as a retry storm. */
@@ -157,6 +159,15 @@ function findStorm(node: string, queue: ServerState['queue'], backlog: number, e
   };
 }
 
+/** The invariant reports the first overload, even if the server recovers from it. */
+function recoveryRemark(log: WorldView['log']): string | undefined {
+  const storm = log.kind.subarray(0, log.length).indexOf(KIND.violation);
+  const emptiesQueue = (event: number): boolean =>
+    ((log.detail(event) as EventDetails['state']).set as Partial<ServerState>).queue?.length === 0;
+  const recovers = storm >= 0 && hasEvent(log, 'state', (event) => event > storm && emptiesQueue(event));
+  return recovers ? 'The server’s queue becomes empty later in this run.' : undefined;
+}
+
 const noRetryStorm: Invariant = {
   id: 'no-retry-storm',
   held: 'the retries do not overload the server',
@@ -247,6 +258,7 @@ export const model: Model = {
       { event: 'return', where: { status: 'unknown' }, say: 'reaches the retry limit' },
     ],
   },
+  setupRemark: (_, log) => recoveryRemark(log),
   invariants: [noRetryStorm],
   designChoices: [
     {

@@ -13,7 +13,7 @@
 import type { Finding, Invariant, Model, Monitor, ParamValues } from '../../kernel/api/model';
 import type { Message, Operation, Process } from '../../kernel/api/process';
 import { DUPLICATE } from '../parts/calls';
-import { sent } from '../parts/evidence';
+import { delivered, sent } from '../parts/evidence';
 
 const params = {
   readFrom: {
@@ -143,6 +143,10 @@ const jobReadsItsFile: Invariant = {
   see: 'ch9/linearizability#cross-channel-timing-dependencies',
   when: 'always',
   check: (view) => view.observe(jobs).finding,
+  missingWork({ log }) {
+    if (!delivered('Job')(log)) return 'no job runs';
+    return delivered('Content')(log) ? undefined : 'no job gets its file';
+  },
 };
 
 export const model: Model = {

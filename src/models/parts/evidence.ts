@@ -1,4 +1,4 @@
-/** Predicates over the events of a run, for the `hasActed` of a design choice. */
+/** Predicates over the events of a run, for the `hasActed` of a design choice and the `missingWork` of an invariant. */
 import { deepEqual } from '../../base/plain';
 import type { Plain, PlainObject } from '../../base/plain';
 import { KIND } from '../../kernel/event';

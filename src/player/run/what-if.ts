@@ -72,8 +72,8 @@ export function runWhatIf({
     const outcome = stateOutcome(runToEnd(runOutcome(createLab(after.scenario, after.trace), before)));
     const trace = withOutcome(after.trace, outcome);
     const { run, omissions } = embedRun(trace, stepsOf(trace, noted));
-    const { assumptions, bar } = outcome;
-    const remarks = [...assumptions, ...omissions];
+    const { bar } = outcome;
+    const remarks = [...(bar!.assumptions ?? []), ...omissions];
     const sections = runSections(after.scenario, trace);
     const summary = stepSummary(first.draft, draft, gesture);
     const setup = changeSetupOf(draft.scenario.world);

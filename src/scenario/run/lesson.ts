@@ -15,7 +15,7 @@ import { temporaryViolationText } from './fault-end-wording';
 import { endFaults } from './faults-ended';
 import { findEffectOrder, linearizabilitySentence } from './linearization';
 import { sentenceAfter, findRecoveries, violationsOf } from './recovery';
-import { uncheckedInvariants } from './unchecked';
+import { missingWorkOf, uncheckedInvariants } from './unchecked';
 import {
   bundledRemedySentence,
   laterExpectedViolation,
@@ -40,6 +40,7 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
     sentence,
     panels: onceOver(readPanels),
     hasChecked,
+    missingWork: (invariants) => missingWorkOf(world, invariants),
     hiddenVerdictReason,
     failsExpectation,
   };

@@ -17,8 +17,6 @@ import type { ResponseFate } from './response-fate';
 import { rejoinAt } from './rejoins';
 import type { Rejoin } from './rejoins';
 import { headerOf } from './run';
-import { storyFieldsOf } from './story-writes';
-import type { StoryField } from './story-writes';
 import { isUnsupportedSetup } from './unsupported-setup';
 
 export interface Operation {
@@ -77,7 +75,6 @@ export interface Milestones {
   readonly decisions: readonly Milestone[];
   /** The first violation of each invariant. */
   readonly violations: readonly Milestone[];
-  readonly storyFields: readonly StoryField[];
   readonly rejoins: readonly Rejoin[];
   readonly electorate: Electorate | undefined;
   /** The end of the drawn run. Milestones can be later. */
@@ -157,7 +154,6 @@ export function milestonesOf({ model, nodes, untilUs, workload }: WorldSpec, tra
     roles,
     decisions: [...decisions.values()],
     violations: [...violations.values()],
-    storyFields: storyFieldsOf(trace),
     rejoins,
     electorate: electorateOf(trace),
     untilUs,

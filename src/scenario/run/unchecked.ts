@@ -16,3 +16,9 @@ export function uncheckedInvariants(world: World): Unchecked {
   }
   return unchecked;
 }
+
+/** Names the absent work of the invariants that hold only trivially. */
+export function missingWorkOf(world: World, ids?: readonly string[]): string[] {
+  const invariants = world.spec.model.invariants.filter(({ id }) => ids?.includes(id) ?? true);
+  return invariants.flatMap((invariant) => invariant.missingWork?.(worldView(world)) ?? []);
+}

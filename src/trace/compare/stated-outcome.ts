@@ -8,6 +8,8 @@ export interface ResultBar extends Sentence {
   readonly isWritten?: true;
   /** The event of the violation that explains the colour. */
   readonly violation?: number;
+  /** The model's assumptions and simplifications that follow the text. */
+  readonly assumptions?: readonly string[];
   /** The remarks that the bar omits. The editor shows them in *Why*, and the player in a fold. */
   readonly details?: readonly string[];
 }

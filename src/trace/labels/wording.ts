@@ -33,7 +33,7 @@ export function nodeText(name: string): string {
 
 /** The first words that are capitalized. Any other word may be a name, which keeps its case, as does the node `a`. */
 const FUNCTION_WORDS =
-  /^(?:an?(?= (?!and |[a-z]*[^s]s\b))|[a-z]+(?= \d)|requests(?= wait )|the|no|not|neither|both|all|each|every|only|one|two|three|four|five|this|it|its|they|there|after|before|with|without|when|while|at|in|on|for|of)(?= )/;
+  /^(?:an?(?= (?!and |[a-z]*[^s]s\b))|[a-z]+(?= \d)|requests(?= wait )|the|no|not|neither|both|all|each|every|only|one|two|three|four|five|this|it|its|they|there|after|before|with|within|without|when|while|at|in|on|for|of)(?= )/;
 
 /** Adds the capital letter and the full stop. */
 export function asSentence(text: string): string {

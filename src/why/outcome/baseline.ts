@@ -1,8 +1,11 @@
 /** The facts of the run without a what-if, by which each changed run is judged. */
 import type { FaultSpec, WorldSpec } from '../../kernel/api/spec';
+import { bundledVerdictOf } from '../../scenario/bundled-verdict';
 import type { Milestones } from '../../scenario/run/milestones';
 import type { Sentence } from '../../trace/sentence';
 import { lostQuorumText } from '../lost-quorum';
+import { workOf } from '../missing-work';
+import type { Work } from '../missing-work';
 import { violationsIn } from '../property';
 import { faultFreeKey } from './change';
 import { leadersOf } from './nodes';
@@ -28,6 +31,8 @@ export interface Baseline {
   readonly violated: readonly string[];
   /** Their sentences, in the same order. */
   readonly violationTexts: readonly string[];
+  readonly work: Work;
+  readonly isBundled: boolean;
   readonly protection: string | undefined;
   readonly writtenKind: Sentence['kind'] | undefined;
 }
@@ -50,6 +55,8 @@ export function baselineOf(original: ObservedRun): Baseline {
     setup: faultFreeKey(world),
     violated: violations.map(({ id }) => id),
     violationTexts: violations.map(({ text }) => text),
+    work: workOf(world, original.trace),
+    isBundled: bundledVerdictOf(world) !== undefined,
     protection: protectionIn(original, rule),
     writtenKind: writtenKindOf(original),
   };

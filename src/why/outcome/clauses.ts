@@ -4,7 +4,6 @@ import type { FaultSpec } from '../../kernel/api/spec';
 import { faultText } from '../../scenario/fault-text';
 import { operationText } from '../../scenario/run/operation-wording';
 import { asSentence, nodeText } from '../../trace/labels/wording';
-import { missingStepText } from '../missing-step';
 import { clientsText } from './client-wording';
 import type { Relation } from './client-wording';
 import { nodesText } from './node-wording';
@@ -22,10 +21,9 @@ export function effectText(
   outcome: ObservedOutcome,
   relation: Relation = outcome.isCompared ? 'changed' : 'implied',
 ): string | undefined {
-  const { clients, nodes, sequel, missingStep } = outcome;
-  const step = missingStep && missingStepText(missingStep);
-  if (clients.length > 0) return [step, clientsText(clients, outcome, relation)].filter(Boolean).join(', and ');
-  if (step !== undefined && (nodes === undefined || nodes.kind.startsWith('same'))) return step;
+  const { clients, nodes, sequel, missingWork } = outcome;
+  if (clients.length > 0) return [missingWork, clientsText(clients, outcome, relation)].filter(Boolean).join(', and ');
+  if (missingWork !== undefined && (nodes === undefined || nodes.kind.startsWith('same'))) return missingWork;
   if (nodes?.kind === 'same-unanswered') return clientsText(outcome.failures.slice(0, 1), outcome, 'unchanged');
   if (sequel === undefined) return nodes && nodesText(nodes);
   return 'client' in sequel
@@ -35,7 +33,7 @@ export function effectText(
 
 /** Returns the effect, unless it only says that nothing differs. */
 export function differenceText(outcome: ObservedOutcome): string | undefined {
-  const isSame = outcome.missingStep === undefined && outcome.nodes?.kind.startsWith('same');
+  const isSame = outcome.missingWork === undefined && outcome.nodes?.kind.startsWith('same');
   return isSame ? undefined : effectText(outcome);
 }
 
@@ -72,7 +70,7 @@ export function unprovenText({ unprovenRemedy }: ObservedOutcome): string | unde
 }
 
 /** A run that avoids a fault does not show that the protocol tolerates it. */
-export function caveatText({ untriggered }: ObservedOutcome): string | undefined {
+export function caveatText({ untriggered }: Pick<ObservedOutcome, 'untriggered'>): string | undefined {
   return untriggered && `this run does not trigger ${faultName(untriggered)}`;
 }
 

@@ -1,17 +1,17 @@
 /** What a what-if changes, as facts. Added faults are compared with the run that lacks only them, if that is known. */
 import type { FaultSpec } from '../../kernel/api/spec';
 import type { Milestones } from '../../scenario/run/milestones';
-import { isReadOperation } from '../../scenario/run/operation-wording';
 import { causeOf } from '../added-faults';
 import type { Cause } from '../added-faults';
-import { extraFaults, repairsOf } from '../fault-effect';
+import { extraFaults, hasRepair, repairsOf } from '../fault-effect';
 import { lostQuorumText } from '../lost-quorum';
-import type { MissingStep } from '../missing-step';
+import { missingMarkText, missingWorkText } from '../missing-work';
 import { unmatchedIn } from '../work-done';
 import { hasAddedOperation } from './baseline';
 import type { Baseline } from './baseline';
 import { faultFreeKey } from './change';
-import { clientDifferences, differencesOf, isSkipped, isTime, pairOperations } from './clients';
+import { caveatText } from './clauses';
+import { clientDifferences, isSkipped, pairOperations } from './clients';
 import type { ClientDifference, Pair } from './clients';
 import { failedOperations, isRefusal } from './judge';
 import type { JudgedViolation, Judgement } from './judge';
@@ -40,7 +40,8 @@ interface Impact {
   readonly pairs: readonly Pair[];
   readonly clients: readonly ClientDifference[];
   readonly nodes: NodeDifference | undefined;
-  readonly missingStep: MissingStep | undefined;
+  /** A clause on the work that the change removes. */
+  readonly missingWork: string | undefined;
   /** The result of `lostQuorumText`, unless the original run has one too. */
   readonly lostQuorum: string | undefined;
   /** Whether an added fault or operation causes an error, or a fault prevents a result or the work that the rule checks. */
@@ -86,28 +87,32 @@ function impactOf(run: ObservedRun, baseline: Baseline, judgement: Judgement, ha
   const { effect, grade } = judgement;
   const [after, before] = [drawnMilestones(run), effect?.withoutFaults ?? baseline.milestones];
   const [nodes, pairs] = [nodeDifference(after, before), pairOperations(after, before)];
-  const missingStep = missingStepOf(judgement, nodes);
   const lostQuorum =
     hasAddedFault && baseline.hasLeaderWithQuorum
       ? lostQuorumText(run.trace, leadersOf(after), after.electorate ?? before.electorate)
       : undefined;
   const isChecked = run.trace.lesson?.hasChecked?.(baseline.rule.properties) === true;
-  const lacksWork = [
-    lacksDecision(nodes) || lostQuorum !== undefined || missingStep !== undefined,
+  const lacksResult = [
+    lacksDecision(nodes) || lostQuorum !== undefined,
     after.decisions.length === 0 && before.decisions.some(({ atUs }) => atUs <= before.untilUs),
     baseline.isChecked && !isChecked,
     pairs.some((pair) => pair.after === undefined && !isSkipped(pair, after)),
     hasIdleRemedy(run, baseline),
   ].includes(true);
   const hasError = hasNewError(run, after, before);
-  const isDone = !hasError || hasExecutedOnlyOperation(after) || losesOnlyAcknowledgement(pairs);
+  // A position of the controls has the colour of its track.
+  const isByHand = hasAddedFault || hasRepair(run.scenario.world.faults, baseline.faults);
+  const harmsResult = hasAddedFault
+    ? hasError || lacksResult
+    : hasError && (isByHand || hasAddedOperation(run, baseline));
+  const missingWork = isByHand ? missingWorkOf({ run, baseline, judgement }, nodes, harmsResult) : undefined;
+  const isHarmed = harmsResult || missingWork !== undefined;
   const hasCheckedWork = hasAddedFault
-    ? !lacksWork && (effect?.hidesViolation === true ? !judgement.hasHarm : isDone)
-    : !lacksDecision(nodes) && (isDone || grade === 'protected' || grade === 'price');
-  const isHarmed = hasAddedFault ? hasError || lacksWork : hasError && hasAddedOperation(run, baseline);
-  const hasCheckedRule = judgement.isDecided && isChecked && hasCheckedWork;
+    ? effect?.skippedCrash === undefined && !(effect?.hidesViolation === true && judgement.hasHarm)
+    : !lacksDecision(nodes) && (!hasError || grade === 'protected' || grade === 'price');
+  const hasCheckedRule = judgement.isDecided && isChecked && hasCheckedWork && !isHarmed;
   const clients = clientDifferences(after, before);
-  return { after, pairs, clients, nodes, missingStep, lostQuorum, isHarmed, hasCheckedRule };
+  return { after, pairs, clients, nodes, missingWork, lostQuorum, isHarmed, hasCheckedRule };
 }
 
 function lacksDecision(nodes: NodeDifference | undefined): boolean {
@@ -119,12 +124,24 @@ function hasIdleRemedy(run: ObservedRun, { rule, protection }: Baseline): boolea
   return rule.properties.length === 0 && protection !== undefined && !protectionIn(run, rule);
 }
 
-function missingStepOf({ effect, violations }: Judgement, nodes: NodeDifference | undefined): MissingStep | undefined {
-  // A remark already describes the step that a lagging replica misses, and another leader takes other steps.
-  const isExplained = violations.some(({ severity }) => severity === 'remark') || nodes?.kind === 'leader';
-  const steps = [isExplained ? undefined : effect?.missingStep, effect?.skippedCrash].flatMap((step) => step ?? []);
-  // A step with several clauses is hard to negate, so a simple one has priority.
-  return steps.find(({ isCompound }) => isCompound !== true) ?? steps[0];
+/**
+ * Returns the model's words for missing work. A run that would otherwise be green also needs the crash and the marked
+ * event of its lesson. The mark is ignored if the model defines the work of the rule, or if the leader differs.
+ */
+function missingWorkOf(
+  { run, baseline, judgement: { grade, effect } }: Pick<Facts, 'run' | 'baseline' | 'judgement'>,
+  nodes: NodeDifference | undefined,
+  harmsResult: boolean,
+): string | undefined {
+  const modelWords = missingWorkText(run.trace, effect?.work ?? baseline.work, baseline.rule.properties);
+  if (modelWords !== undefined || harmsResult || grade !== 'protected') return modelWords;
+  if (effect?.skippedCrash !== undefined) return caveatText({ untriggered: effect.skippedCrash });
+  const { world } = run.scenario;
+  const isDefinedByModel = world.model.invariants.some(
+    (each) => each.missingWork && baseline.rule.properties.includes(each.id),
+  );
+  const work = effect?.work ?? (faultFreeKey(world) === baseline.setup ? baseline.work : undefined);
+  return isDefinedByModel || nodes?.kind === 'leader' ? undefined : work && missingMarkText(run.trace, work);
 }
 
 /** A remedy's intended refusal is no error, and one that moves to a similar operation of its client is not new. */
@@ -139,18 +156,4 @@ function hasNewError(run: ObservedRun, after: Milestones, before: Milestones): b
   count(after, 1);
   count({ ...before, untilUs: after.untilUs }, -1);
   return [...balance.values()].some((each) => each > 0);
-}
-
-/** The nodes can execute an operation, or decide on it, although its client gets an error. */
-function hasExecutedOnlyOperation({ operations, decisions, storyFields, untilUs }: Milestones): boolean {
-  const hasDecision = decisions.some(({ atUs }) => atUs <= untilUs);
-  return operations.length === 1 && (hasDecision || storyFields.some(({ node }) => node !== operations[0]!.client));
-}
-
-/** Whether one write lacks its response, while all other operations, including a later one, have their old results. */
-function losesOnlyAcknowledgement(pairs: readonly Pair[]): boolean {
-  const [changed, ...others] = pairs.filter((pair) => !differencesOf(pair).every(isTime)).map(({ after }) => after);
-  if (changed === undefined || others.length > 0) return false;
-  if (changed.status === 'fail' || isReadOperation(changed.name)) return false;
-  return pairs.some(({ after }) => after?.status === 'ok' && after.invokedUs > changed.invokedUs);
 }

@@ -9,6 +9,7 @@ import { recoveriesOf } from '../../trace/lesson';
 import type { Recovery } from '../../trace/lesson';
 import { labelOf } from '../../trace/trace';
 import type { FaultEffect } from '../fault-effect';
+import { missingWorkText } from '../missing-work';
 import type { Violation } from '../property';
 import type { Baseline } from './baseline';
 import { faultFreeKey } from './change';
@@ -95,8 +96,8 @@ function gradeRun(run: ObservedRun, baseline: Baseline, { safety, effect }: Evid
   if (has('failure') || losesWrite(run)) return { grade: 'violation', hasHarm: hasFailure };
   if (findings.upcoming !== undefined || safety.kind === 'undecided') return { grade: 'inconclusive', hasHarm: false };
 
-  // The step that a lagging replica misses is no result.
-  const hasHarm = hasFailure || (effect?.missingStep !== undefined && !has('remark'));
+  const hasHarm =
+    hasFailure || (effect !== undefined && missingWorkText(run.trace, effect.work, rule.properties) !== undefined);
   const protection = effect?.hidesViolation === true ? undefined : protectionIn(run, rule);
   if (onlyAddsHarmlessFaults(run, baseline, findings)) {
     if (writtenKind === 'failure') return { grade: 'violation', hasHarm };
@@ -144,8 +145,10 @@ export function failedOperations({ operations, untilUs }: Milestones): Operation
 }
 
 /** Whether a design choice of the run intends this failure. */
-export function isRefusal({ scenario }: ObservedRun, { status, result, isExpired }: Operation): boolean {
-  return status === 'fail' && !isExpired && choicesInEffect(scenario.world).some((each) => each.isRefusal?.(result));
+export function isRefusal({ scenario, trace }: ObservedRun, { status, result, isExpired }: Operation): boolean {
+  return (
+    status === 'fail' && !isExpired && choicesInEffect(scenario.world).some((each) => each.isRefusal?.(result, trace))
+  );
 }
 
 /** Whether the run has all its faults and responses, and has checked the rule. */

@@ -2,7 +2,7 @@
 import type { FaultSpec } from '../../kernel/api/spec';
 import type { Milestones, Operation } from '../../scenario/run/milestones';
 import type { ResultBar } from '../../trace/compare/stated-outcome';
-import type { MissingStep } from '../missing-step';
+import type { Assumption } from '../assumptions';
 import type { MovedCrash } from '../work-done';
 import type { ClientDifference } from './clients';
 import type { NodeDifference } from './nodes';
@@ -33,8 +33,8 @@ export interface ObservedOutcome extends Partial<JudgedChange> {
   readonly failures: readonly ClientDifference[];
   /** Set only if `clients` is empty. */
   readonly nodes: NodeDifference | undefined;
-  /** A step that a fault prevents, although no operation fails. */
-  readonly missingStep: MissingStep | undefined;
+  /** The model's clause on work that a fault prevents, although no operation fails. */
+  readonly missingWork: string | undefined;
   /** Without an earlier run: the first response, or else the first new leader, that only a longer run has. */
   readonly sequel: Milestones['operations' | 'roles'][number] | undefined;
   /** The first fault of both scenarios whose message or triggering event only the earlier run has. */
@@ -42,7 +42,7 @@ export interface ObservedOutcome extends Partial<JudgedChange> {
   readonly movedCrash: MovedCrash | undefined;
   /** A write with constant arguments, which follows a read of its client. */
   readonly scripted: Operation | undefined;
-  readonly assumptions: readonly string[];
+  readonly assumptions: readonly Assumption[];
   readonly untilUs: number;
   readonly limitUs: number | undefined;
 }

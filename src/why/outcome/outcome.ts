@@ -6,7 +6,7 @@ import { runCounterExperiment } from '../counter-experiment';
 import type { CounterExperiment } from '../counter-experiment';
 import type { Lab } from '../experiment';
 import type { FaultEffect } from '../fault-effect';
-import { findMissingStep } from '../missing-step';
+import { missingWorkText, workOf } from '../missing-work';
 import { violationsIn, writtenVerdict } from '../property';
 import { movedCrash, skippedCrash, untriggeredFault } from '../work-done';
 import { baselineOf } from './baseline';
@@ -44,7 +44,7 @@ export function findOutcome(
   const isAsWritten = explainsItsFaults(run, original);
   const { safety, current: violations, later } = safetyOf(run, original, counter);
   const effect = original && faultEffectOf(run, original, counter);
-  const missingStep = original === undefined ? counter.missingStep : effect?.missingStep;
+  const missingWork = original === undefined ? counter.missingWork : effect && missingWorkText(trace, effect.work);
   const remedy = original && judgeRemedy({ run, original, safety, counter });
   const outcome: ObservedOutcome = {
     isCompared: original !== undefined,
@@ -56,7 +56,7 @@ export function findOutcome(
     clients,
     failures: clientDifferences(after, undefined),
     nodes: before && clients.length === 0 ? nodeDifference(after, before) : undefined,
-    missingStep: clients.every(({ kind }) => isTime(kind)) ? missingStep : undefined,
+    missingWork: clients.every(({ kind }) => isTime(kind)) ? missingWork : undefined,
     sequel: before === undefined ? sequelOf(after) : undefined,
     untriggered: original && untriggeredFault(run, original),
     movedCrash: original && movedCrash(run, original),
@@ -72,7 +72,7 @@ export function findOutcome(
 function faultEffectOf(run: ObservedRun, original: ObservedRun, counter: CounterExperiment): FaultEffect | undefined {
   if (!onlyAddsFaults(run.scenario.world, original.scenario.world)) return counter.faultEffect;
   return {
-    missingStep: findMissingStep(drawnMilestones(run), run.trace, original.trace),
+    work: workOf(original.scenario.world, original.trace),
     skippedCrash: skippedCrash(run, original),
     hidesViolation: violationsIn(original).length > 0,
   };

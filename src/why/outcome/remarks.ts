@@ -18,7 +18,6 @@ import {
   changedTime,
   longestResponse,
   lostLeadership,
-  missingStep,
   newOperation,
   remainingError,
 } from './results';
@@ -42,23 +41,12 @@ export function otherResults(facts: Facts): Remark[] {
   return [
     recoveryRemark(violation),
     lostWriteRemark(facts),
-    goneText(facts),
+    { essential: impact.missingWork },
     newOperation(facts) ? { essential: changeText } : changeText,
     impact.lostQuorum === undefined ? lostLeadership(facts)?.text : undefined,
-    // A remedy that omits a step has not shown its rule.
-    facts.baseline.writtenKind === 'remedy' ? { essential: missingStep(facts)?.text } : missingStep(facts)?.text,
     remainingError(facts)?.text,
     time?.text ?? remedyCost(facts) ?? (change ? undefined : declaredCost(facts)),
   ];
-}
-
-/** Without this remark, another violation would be taken for the original one. */
-function goneText({ baseline: { violated, writtenKind = 'failure' }, judgement, impact, violation }: Facts): Remark {
-  if (writtenKind !== 'failure' || !judgement.isDecided || violation === undefined) return undefined;
-  const gone = violated.filter((id) => judgement.violations.every((each) => each.id !== id));
-  if (gone.includes(violated[0]!)) return 'This is not the failure of the original run';
-  const isPrevented = gone.some((id) => impact.after.violations.every((each) => each.id !== id));
-  return isPrevented ? 'Another failure of the original run no longer occurs' : undefined;
 }
 
 /** A lost write is named even if another violation comes first. */
@@ -78,10 +66,12 @@ function recoveryRemark(violation: JudgedViolation | undefined): Remark {
   return { essential: `This ends when ${end}${stillViolated.length > 0 ? ', but another guarantee is broken' : ''}` };
 }
 
-export function unfinishedRemarks({ judgement }: Facts): Remark[] {
+export function unfinishedRemarks({ judgement, baseline, impact, violation }: Facts): Remark[] {
   const unfinished = judgement.violations.find(({ severity }) => severity === 'remark');
   const [text, recovery] = [unfinished && `At the end, ${unfinished.text}`, recoveryRemark(unfinished)];
-  return recovery === undefined ? [text] : [{ essential: text }, recovery];
+  const isOnlyChange =
+    violation === undefined && impact.clients.length === 0 && !baseline.violated.includes(unfinished?.id ?? '');
+  return recovery !== undefined || isOnlyChange ? [{ essential: text }, recovery] : [text];
 }
 
 /** Returns the latency that a protecting design adds. */

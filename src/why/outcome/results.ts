@@ -1,13 +1,11 @@
 /** The results that a verdict can state: what has changed for the clients and the nodes, and what has not. */
 import { formatMoment } from '../../base/wording/time';
 import type { Milestones, Operation } from '../../scenario/run/milestones';
-import { operationText } from '../../scenario/run/operation-wording';
+import { isReadOperation, operationText } from '../../scenario/run/operation-wording';
 import { captionSourceOf, mainClause } from '../../trace/labels/caption';
 import { listText, nodeText } from '../../trace/labels/wording';
-import { MAX_RESULT_CHARS } from '../../trace/sentence';
 import type { Trace } from '../../trace/trace';
 import { leadersWithQuorum } from '../lost-quorum';
-import { isReceipt, missingStepText } from '../missing-step';
 import { hasAddedOperation } from './baseline';
 import { clientLabel, clientsText } from './client-wording';
 import type { Relation } from './client-wording';
@@ -26,6 +24,8 @@ export interface Result {
   readonly event?: number | undefined;
   /** The client whose additional retry explains the result. */
   readonly retrying?: string | undefined;
+  /** Set for an added operation, a decision or a role, which a verdict does not present as a consequence. */
+  readonly isIndependent?: true;
 }
 
 function addedOperations({ run, baseline, impact: { after } }: Facts): Operation[] {
@@ -37,7 +37,20 @@ function addedOperations({ run, baseline, impact: { after } }: Facts): Operation
 export function newOperation(facts: Facts): Result | undefined {
   const { after } = facts.impact;
   const operations = addedOperations(facts);
-  return clientResult(clientDifferences({ ...after, operations }, { ...after, operations: [] }), after, 'implied');
+  const differences = clientDifferences({ ...after, operations }, { ...after, operations: [] });
+  const result = clientResult(differences, after, 'implied');
+  const write = operations.length === 1 ? pendingWrite(operations[0]!, after) : undefined;
+  const overlap = write === undefined ? '' : `, but starts before ${operationText(write)} completes`;
+  return result && { ...result, text: result.text + overlap, isIndependent: true };
+}
+
+/** A read without a value would otherwise seem to miss a completed write. */
+function pendingWrite(read: Operation, { operations }: Milestones): Operation | undefined {
+  if (!isReadOperation(read.name) || read.status !== 'ok' || read.result !== null) return undefined;
+  return operations.find(
+    ({ name, invokedUs, returnedUs = 0 }) =>
+      !isReadOperation(name) && invokedUs <= read.invokedUs && read.invokedUs < returnedUs,
+  );
 }
 
 export function changedResponses(facts: Facts): Result | undefined {
@@ -45,11 +58,7 @@ export function changedResponses(facts: Facts): Result | undefined {
   const responses = impact.clients.filter(({ kind, isNew }) => !isTime(kind) && !(isNew && newOperation(facts)));
   const result = clientResult(responses, impact.after, hasAddedFault && cause ? 'caused' : 'changed');
   if (result === undefined) return undefined;
-  // Fewer errors would read as good news, although the work that causes them is missing.
-  const isBenefit = responses.every(({ kind, isWorse }) => !isWorse && kind !== 'value');
-  const reason = isBenefit
-    ? missingStep(facts)?.text
-    : cause && (impact.lostQuorum ?? quorumText(responses[0]!.example));
+  const reason = cause && (impact.lostQuorum ?? quorumText(responses[0]!.example));
   return reason === undefined ? result : { ...result, text: `${reason}, and ${result.text}` };
 }
 
@@ -63,13 +72,6 @@ function quorumText({ before, after }: Pair): string | undefined {
 export function changedTime({ impact: { clients, after } }: Facts): Result | undefined {
   const differences = clients.filter(({ kind }) => kind === 'slower' || kind === 'faster');
   return clientResult(differences.slice(0, 1), after, 'implied');
-}
-
-export function missingStep({ impact: { missingStep: step }, violation }: Facts): Result | undefined {
-  // A step that is missing while a node is down may follow the recovery, and a missing receipt only restates the fault.
-  if (step === undefined || violation?.faultEnd?.holdsAgain || (violation && isReceipt(step))) return undefined;
-  const text = missingStepText(step);
-  return { text, label: text.length <= MAX_RESULT_CHARS ? text : `${nodeText(step.node)} does not finish its work` };
 }
 
 export function lostLeadership({ impact: { nodes, lostQuorum } }: Facts): Result | undefined {
@@ -111,10 +113,10 @@ export function changedNodes({ run: { trace }, impact: { after, nodes, clients }
       return decisionResult(trace, after, nodes.event);
     case 'undecided': {
       const [label, others] = [nodesText(nodes), decisionResult(trace, after)];
-      return { text: others === undefined ? label : `${label}, while ${others.text}`, label };
+      return { text: others === undefined ? label : `${label}, while ${others.text}`, label, isIndependent: true };
     }
     case 'role':
-      return after.violations.length > 0 ? undefined : { text: nodesText(nodes) };
+      return after.violations.length > 0 ? undefined : { text: nodesText(nodes), isIndependent: true };
     default:
       return undefined;
   }
@@ -142,7 +144,11 @@ function decisionResult(trace: Trace, { decisions, untilUs }: Milestones, event?
   const events = decisions.filter(({ atUs }) => atUs <= untilUs).map((each) => each.event);
   const main = event ?? events.at(-1);
   if (main === undefined) return undefined;
-  return { text: mainClause(captionSourceOf(trace), [...new Set([main, ...events])]), event: main };
+  return {
+    text: mainClause(captionSourceOf(trace), [...new Set([main, ...events])]),
+    event: main,
+    isIndependent: true,
+  };
 }
 
 /** Returns an error that both runs have. An old interruption is omitted, because it would read as the new fault's. */

@@ -11,14 +11,14 @@ const MAX_STORY_EVENTS = 50_000;
 
 /** A run without an original keeps its own sentence or its violation. */
 export function withOutcome(trace: Trace, { bar, text, assumptions }: StatedOutcome): Trace {
-  if (bar !== undefined) return withVerdict(trace, bar, assumptions);
+  if (bar !== undefined) return withVerdict(trace, bar);
   if (sentenceOf(trace) !== undefined || violationEvents(trace).length > 0) return trace;
-  return withVerdict(trace, { kind: 'neutral', text, headline: text, event: lastResponse(trace) }, assumptions);
+  return withVerdict(trace, { kind: 'neutral', text, headline: text, event: lastResponse(trace), assumptions });
 }
 
-export function withVerdict(trace: Trace, bar: ResultBar, assumptions: readonly string[] = []): Trace {
+export function withVerdict(trace: Trace, bar: ResultBar): Trace {
   if (trace.length === 0) return trace;
-  const { violation, isWritten, details: _, ...sentence } = bar;
+  const { violation, isWritten, assumptions = [], details: _, ...sentence } = bar;
   const text = [bar.text, ...assumptions].join(' ');
   if (isWritten) return withSentence(trace, { ...sentence, text });
   const event = violation ?? nearestShown(trace, bar.event);

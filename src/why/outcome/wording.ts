@@ -37,7 +37,8 @@ const LEADS: Readonly<Record<DrawnViolation['kind'], readonly [lasting: string, 
 };
 
 export function stateOutcome(outcome: ObservedOutcome): StatedOutcome {
-  const { safety, assumptions } = outcome;
+  const { safety } = outcome;
+  const assumptions = outcome.assumptions.map((each) => each.text);
   const text = sentencesOf(clausesOf(outcome)).join(' ');
   // The rules of user code have only names, so its bar has this report.
   const isReport = outcome.isUserCode === true && outcome.bar?.isWritten !== true;

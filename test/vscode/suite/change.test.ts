@@ -54,7 +54,7 @@ test('keeps a what-if as a minimal variant, and leaves the original alone', asyn
   assertEqual(await titleOf(document.uri), WITHOUT_LOSS);
   const kept = await keptLines();
   assert(
-    /^verdict: \{ text: "The first Reply .* this time no order is charged twice/.test(kept.at(-2)!),
+    /^verdict: \{ text: "“Reply charged” is no longer lost.* No order is charged twice/.test(kept.at(-2)!),
     kept.join('\n'),
   );
   assertEqual(kept.slice(0, -2), [

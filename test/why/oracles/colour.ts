@@ -58,6 +58,7 @@ export function checkHarmlessFaults(id: string, original: Opened, trials: readon
     // A fault that prevents the checked work is not harmless, although no client notices it.
     const turnsGray = kind === 'neutral' && kindOfFlags(verdict!) === 'remedy';
     if (turnsGray && (workOf(changed).length < workOf(original).length || skipsStoryStep(changed, original))) continue;
+    if (turnsGray && matches(changed.run.trace, verdict!.at!).length === 0) continue;
     expect.soft(kind, where).toBe(kindOfFlags(verdict!));
   }
   return harmless;

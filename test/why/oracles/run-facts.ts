@@ -52,6 +52,10 @@ export function workOf({ draft: { scenario } }: Opened): string[] {
     'a majority of Raft servers': hasRaftMajority(scenario.world),
     'a page that is faster than the slow backend': scenario.world.model.id === 'fan-out' && !followsSlowBackend(trace),
     'a decision': matches(trace, { kind: 'decide' }).length > 0,
+    'a suspicion by the φ detector': matches(trace, { kind: 'timer', name: 'phi' }).length > 0,
+    'a primary that steps down': matches(trace, { kind: 'state', role: 'stepped down' }).length > 0,
+    'all keys on a node':
+      scenario.world.model.id === 'rebalancing' && matches(trace, { kind: 'lose', type: 'Keys' }).length === 0,
     'each triggered crash': notes.every(({ facts }) => facts?.unmet === undefined),
   };
   return Object.entries(work).flatMap(([name, isDone]) => (isDone ? name : []));

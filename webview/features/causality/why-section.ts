@@ -31,9 +31,10 @@ export function whySection(store: Store, why: Why): TemplateResult {
     const buttons = tryButtons(why, change, !isLesson(store.run));
     return html`<li><p class="lead"><b>${change.lead}</b> ${buttons}</p> <bdi>${change.text}</bdi> ${linkButton(change)}</li>`;
   };
+  const outcome = why.outcome.filter((text) => answer?.lead?.includes(text) !== true);
   return html`<div class="why-answer">
     ${answer === undefined ? nothing : html`${chainTemplate(store, why, answer)}${violationLink(store, why, answer)}`}
-    ${why.outcome.length === 0 ? nothing : html`<h2>Outcome</h2>${why.outcome.map((text) => html`<p><bdi>${text}</bdi></p>`)}`}
+    ${outcome.length === 0 ? nothing : html`<h2>Outcome</h2>${outcome.map((text) => html`<p><bdi>${text}</bdi></p>`)}`}
     ${remediesTemplate(why, item)}${changesTemplate(item, heading, safeguards)}
   </div>`;
 }

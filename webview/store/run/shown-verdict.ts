@@ -9,10 +9,10 @@ const MAX_HEADLINE_CHARS = 400;
 
 export function shownVerdict({ first, outcome }: Ghost, experiment?: ExperimentRef): ResultBar | undefined {
   if (outcome?.bar === undefined) return undefined;
-  const { bar, assumptions } = outcome;
+  const { bar } = outcome;
   const headline = truncatedLine(bar.headline, MAX_HEADLINE_CHARS);
   // The reader of a summary's cell has seen no earlier run.
   const isRepeated = first < 0 && experiment?.of !== 'cell';
   const details = isRepeated ? ' The run is the same as before.' : bar.text.slice(bar.headline.length);
-  return { ...bar, headline, text: [headline + details, ...assumptions].join(' ') };
+  return { ...bar, headline, text: [headline + details, ...(bar.assumptions ?? [])].join(' ') };
 }

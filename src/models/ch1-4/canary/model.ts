@@ -10,7 +10,7 @@ import type { Invariant, Model, Monitor } from '../../../kernel/api/model';
 import { KIND } from '../../../kernel/event';
 import type { EventDetails } from '../../../kernel/event';
 import type { EventLog } from '../../../kernel/log';
-import { delivered } from '../../parts/evidence';
+import { delivered, hasEvent, labelAt } from '../../parts/evidence';
 import { manager, stepsOf } from './manager';
 import { client, router, server, store } from './processes';
 import { show } from './show';
@@ -65,7 +65,15 @@ const fewSeeErrors: Invariant = {
       ? undefined
       : { detail: `${failed.length} of ${requests.length} requests failed`, events: [failed.at(-1)!.invoke] };
   },
+  missingWork: ({ log }) => (isRolledBack(log) ? undefined : 'the release is not rolled back'),
 };
+
+/** Whether the manager has told the router to stop using the new version. */
+function isRolledBack(log: EventLog): boolean {
+  const shareAt = (send: number): number =>
+    ((log.detail(send) as EventDetails['send']).body as Messages['Route']).share;
+  return hasEvent(log, 'send', (event) => labelAt(log, event) === 'Route' && shareAt(event) === 0);
+}
 
 /** Whether a canary has reported more errors than are tolerated, before the last step of the release. */
 function hasDetectedBug(log: EventLog, values: Params): boolean {

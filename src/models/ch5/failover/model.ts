@@ -180,7 +180,10 @@ export const model: Model = {
   setupRemark: (_, log) => overwriteRemark(log),
   hangRemark: (setup, log) =>
     lacksRetransmission(setup, log, ['Replicate', 'Fetch'])
-      ? 'This model recovers a lost replication message only at the next write or restart. A real follower reconnects, and resumes at its log position.'
+      ? [
+          'This model recovers a lost replication message only at the next write or restart.',
+          'A real follower reconnects, and resumes at its log position.',
+        ]
       : undefined,
   operations: {
     put: { summary: 'Write a key.', role: 'client', args: { key, value } },

@@ -63,6 +63,12 @@ const standbyIsPrefix: Invariant = {
     }
     return undefined;
   },
+  missingWork(view) {
+    const primary = primaryOf(view);
+    if (!primary.up || primary.role === 'standby') return undefined;
+    const lagging = view.byRole('standby').find((node) => stateOf(node).flushed < stateOf(primary).flushed);
+    return lagging && 'the run ends with a standby that has not caught up';
+  },
 };
 
 const visibleAfterOk: Invariant = {

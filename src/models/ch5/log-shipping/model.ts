@@ -13,6 +13,7 @@ import { lacksRetransmission } from '../../parts/hangs';
 import { client } from './client';
 import { primary, standby } from './database';
 import { invariants, lostWrites } from './invariants';
+import { promotionRemark } from './promotion-remark';
 import { show } from './show';
 import { params } from './state';
 
@@ -110,9 +111,13 @@ export const model: Model = {
       to: ['standby'],
     },
   },
+  setupRemark: promotionRemark,
   hangRemark: (setup, log) =>
     lacksRetransmission(setup, log, ['Wal', 'Progress', 'Start', 'TooOld'])
-      ? 'This model recovers a lost replication message only at the next write or restart. A real standby reconnects, and reports its log position.'
+      ? [
+          'This model recovers a lost replication message only at the next write or restart.',
+          'A real standby reconnects, and reports its log position.',
+        ]
       : undefined,
   operations: {
     write: {

@@ -2,6 +2,7 @@
 import { canonicalText, deepEqual } from '../../../base/plain';
 import type { Plain } from '../../../base/plain';
 import type { Invariant, OperationView, WorldView } from '../../../kernel/api/model';
+import { changed } from '../../parts/evidence';
 import { visibleValue } from './merge';
 import type { LeaderState, Params, WriteArgs } from './state';
 
@@ -54,6 +55,10 @@ const causeBeforeEffect: Invariant = {
       text: `${leader.id} shows ${quoted(value)} before it has received ${misses}`,
       events: view.changes(leader.id, 'tooEarly').slice(-1),
     };
+  },
+  missingWork({ log }) {
+    const isReordered = changed('held')(log) || changed('tooEarly')(log);
+    return isReordered ? undefined : 'no write arrives before its cause';
   },
 };
 

@@ -27,6 +27,18 @@ function writtenValue({ name, args }: OperationView): string {
 
 const quoted = (value: unknown): string => (value === null ? 'nothing' : `“${String(value)}”`);
 
+/** The guarantee covers only a read that starts after the acknowledgement. */
+function readsOnlyBeforeAcknowledgement(operations: readonly OperationView[]): boolean {
+  const acknowledgedUs = new Map<string, number>();
+  for (const { name, client, status, returnedUs } of operations) {
+    if (name === 'get' || status !== 'ok') continue;
+    acknowledgedUs.set(userOf(client), Math.min(returnedUs!, acknowledgedUs.get(userOf(client)) ?? Infinity));
+  }
+  return operations.every(
+    ({ name, client, invokedUs }) => name !== 'get' || invokedUs < (acknowledgedUs.get(userOf(client)) ?? Infinity),
+  );
+}
+
 const readYourWrites: Invariant = {
   id: 'reads-own-write',
   summary: 'Read-after-write: a read on any device returns the user’s latest write or a newer one.',
@@ -39,6 +51,8 @@ const readYourWrites: Invariant = {
     detail: `reads ${now} after writing ${before}`,
     text: `the client reads ${now} after writing ${before}`,
   })),
+  missingWork: ({ operations }) =>
+    readsOnlyBeforeAcknowledgement(operations) ? 'no read starts after the user’s write is acknowledged' : undefined,
 };
 
 const monotonicReads: Invariant = {

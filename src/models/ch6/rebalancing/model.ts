@@ -7,7 +7,7 @@
  * (§6.2); the central planner is specific to this model. Keys are only counted here. For requests during a move, see
  * the model `slot-migration`.
  */
-import { countText } from '../../../base/wording/count';
+import { countText, grouped } from '../../../base/wording/count';
 import type { Invariant, Model, Setup, WorldView } from '../../../kernel/api/model';
 import { delivered } from '../../parts/evidence';
 import { node, planner } from './processes';
@@ -17,6 +17,10 @@ import type { NodeState, Params, PlannerState } from './state';
 
 const plannerOf = (view: WorldView) => view.byRole('planner')[0]!;
 const keysOf = (view: WorldView): number[] => view.byRole('node').map(({ state }) => (state as NodeState).keys);
+
+/** Counts the keys that no node stores. */
+const absentKeys = (view: WorldView): number =>
+  keysOf(view).reduce((rest, keys) => rest - keys, (view.params as Params).keys);
 
 const initialSize = (view: WorldView): number => Math.min((view.params as Params).members, view.byRole('node').length);
 
@@ -48,6 +52,10 @@ const movesLittle: Invariant = {
     if ((plannerOf(view).state as PlannerState).version > 2) return 'the cluster was resized more than once';
     return view.operations.some(({ status }) => status === undefined) ? 'the resize has not finished' : undefined;
   },
+  missingWork(view) {
+    const absent = absentKeys(view);
+    return absent > 0 ? `${grouped(absent)} ${absent === 1 ? 'key ends' : 'keys end'} up on no node` : undefined;
+  },
 };
 
 const evenLoad: Invariant = {
@@ -68,10 +76,7 @@ const evenLoad: Invariant = {
       }
     );
   },
-  skipped(view) {
-    const stored = keysOf(view).reduce((sum, keys) => sum + keys, 0);
-    return stored === (view.params as Params).keys ? undefined : 'some keys have not arrived at their new node';
-  },
+  skipped: (view) => (absentKeys(view) === 0 ? undefined : 'some keys have not arrived at their new node'),
 };
 
 /** Some cluster sizes satisfy `moves-little` with any strategy, so such a run does not test hash mod N. */

@@ -20,6 +20,8 @@ import type { Database, Level, Response, Scan, Table, Transaction, Version } fro
 import { isRelative, matches, updatedValue } from './statements';
 import type { Statement } from './statements';
 
+export const ALREADY_OVER = 'the transaction is over';
+
 type Blocked = { readonly waitsFor: readonly string[] };
 type Conflict = Blocked | { readonly abort: string };
 type Outcome = Conflict | { readonly rows?: readonly Version[] };
@@ -92,7 +94,7 @@ function runQueue(db: Database, tx: Transaction, responses: Response[]): void {
 
 /** Returns the response to a statement, or undefined if it is blocked. */
 function respond(db: Database, tx: Transaction, statement: Statement): Response | undefined {
-  if (tx.state !== 'active') return { to: tx.name, aborted: 'the transaction is over' };
+  if (tx.state !== 'active') return { to: tx.name, aborted: ALREADY_OVER };
   const outcome = execute(db, tx, statement);
   tx.waitsFor = 'waitsFor' in outcome ? outcome.waitsFor : [];
   if ('waitsFor' in outcome) return isDeadlocked(db, tx) ? forceAbort(db, tx, 'deadlock') : undefined;

@@ -7,8 +7,10 @@
  */
 import type { PlainObject } from '../../../base/plain';
 import type { Invariant, Model, NodeView, Setup, WorldView } from '../../../kernel/api/model';
+import type { EventLog } from '../../../kernel/log';
 import { changed, delivered, sent } from '../../parts/evidence';
 import { ANOMALIES } from './anomalies';
+import { ALREADY_OVER } from './database';
 import { decidingReads } from './deciding-reads';
 import type { Transaction } from './records';
 import { databaseIn, oncePerStatement } from './running';
@@ -16,7 +18,7 @@ import { orphanedLocksRemark } from './orphaned-locks';
 import { SCHEDULES } from './schedules';
 import { hasSerialOrder } from './serial-order';
 import { database } from './server';
-import { CONNECTION_LOST, NO_TRANSACTION, session } from './session';
+import { ALREADY_ABORTED, CONNECTION_LOST, NO_TRANSACTION, session } from './session';
 import { showFor } from './show';
 import { initialRows, params } from './state';
 import type { DatabaseState, Params } from './state';
@@ -91,8 +93,11 @@ const to = {
     'The new value, an atomic increment such as `+1` or `-30`, or `{ readPlus: 1 }` for the value of the last read plus 1.',
 } as const;
 
-/** An abort also fails the remaining statements of its transaction. */
-const isAbort = (result: unknown): boolean => result !== CONNECTION_LOST && result !== NO_TRANSACTION;
+/** An abort also fails the remaining statements of its transaction. After a restart, the crash may be their cause. */
+function isAbort(result: unknown, log: EventLog): boolean {
+  if (result === ALREADY_ABORTED || result === ALREADY_OVER) return !sent('Reset')(log);
+  return result !== CONNECTION_LOST && result !== NO_TRANSACTION;
+}
 
 /** `txn` and `report` end with a commit, except for a report on the warehouse. */
 function transactionPart(operation: string, { nodes }: Setup): 'statement' | 'end' | undefined {

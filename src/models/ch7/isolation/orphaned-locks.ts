@@ -1,5 +1,5 @@
 /** Detects a transaction that waits for the locks of a crashed session at the end of a run. */
-import type { Setup } from '../../../kernel/api/model';
+import type { ModelRemark, Setup } from '../../../kernel/api/model';
 import { KIND } from '../../../kernel/event';
 import type { EventDetails } from '../../../kernel/event';
 import type { EventLog } from '../../../kernel/log';
@@ -7,10 +7,12 @@ import { nodesDownAtEnd } from '../../parts/hangs';
 import { databaseAfter } from './running';
 import type { DatabaseState, Params } from './state';
 
-const REMARK =
-  'In this model, a crashed client keeps its locks until it restarts. A real database releases them when the connection closes or times out.';
+const REMARK: ModelRemark = [
+  'In this model, a crashed client keeps its locks until it restarts.',
+  'A real database releases them when the connection closes or times out.',
+];
 
-export function orphanedLocksRemark(setup: Setup, log: EventLog): string | undefined {
+export function orphanedLocksRemark(setup: Setup, log: EventLog): ModelRemark | undefined {
   const down = nodesDownAtEnd(setup, log);
   if (down.size === 0 || setup.nodes.some(({ id, role }) => role === 'database' && down.has(id))) return undefined;
   const issued = statementsAtEnd(log);

@@ -34,6 +34,7 @@ const MESSAGE_TYPES = {
 const COMMIT: Statement = { do: 'commit' };
 export const NO_TRANSACTION = 'there is no transaction';
 export const CONNECTION_LOST = 'the connection is lost';
+export const ALREADY_ABORTED = 'the transaction is aborted';
 
 export const session: Process<SessionState, Params, Messages> = {
   init: () => ({ todo: [], transaction: 0, is: 'over', holds: [], waitsFor: '' }),
@@ -196,7 +197,7 @@ function sendStatement(ctx: SessionContext): void {
   if (statement === undefined) return finishTask(ctx, 'ok');
   // A report or a complete transaction begins a new transaction, even if the previous one was aborted.
   const status = ctx.state.is === 'aborted' && (task.report ?? task.whole) !== undefined ? 'over' : ctx.state.is;
-  if (status === 'aborted') return finishLocally(ctx, statement, 'the transaction is aborted');
+  if (status === 'aborted') return finishLocally(ctx, statement, ALREADY_ABORTED);
   if (status === 'over' && endsTransaction(statement)) return finishLocally(ctx, statement, NO_TRANSACTION);
   if (status === 'over') ctx.set({ is: 'open', transaction: transaction + 1 });
   const { do: kind, ...args } = statement;

@@ -52,6 +52,8 @@ const accuracyOf = (detector: Detector, name: string, see: string): Invariant =>
       events: [suspicion.event],
     };
   },
+  missingWork: ({ log }) =>
+    occurs('timer', 'phi')(log) ? undefined : 'the run ends without a suspicion by the φ detector',
 });
 
 const measuredTruly: Invariant = {

@@ -6,9 +6,10 @@
  * works with any number. IC1 and IC2 are the interactive consistency conditions of §1. The impossibility for three
  * generals is §2, figures 1 and 2. Figures 3, 4 and 5 are bundled as scenarios.
  */
-import type { Invariant, Model, NodeView, Setup, WorldView } from '../../../kernel/api/model';
+import type { Invariant, Model, ModelRemark, NodeView, Setup, WorldView } from '../../../kernel/api/model';
+import type { EventDetails } from '../../../kernel/event';
 import type { EventLog } from '../../../kernel/log';
-import { delivered, ignored } from '../../parts/evidence';
+import { delivered, hasEvent, ignored } from '../../parts/evidence';
 import { byzantineCount } from '../../parts/setup';
 import { commander, lieutenant } from './general';
 import type { GeneralState } from './general';
@@ -17,14 +18,19 @@ import type { Params } from './orders';
 import { show } from './show';
 import { lieArgs, lies } from './traitor';
 
-function timingRemark(log: EventLog): string | undefined {
+function timingRemark(log: EventLog): ModelRemark | undefined {
   const assumption = 'The algorithm assumes that each message arrives within its round.';
   const lateOrders = [ignored('Order', 'not of this round'), ignored('Signed', 'too few signatures for this round')];
   if (lateOrders.some((isIn) => isIn(log)))
-    return `${assumption} An order arrives too late, so a lieutenant ignores it.`;
+    return [assumption, 'An order arrives too late, so a lieutenant ignores it.'];
   if (ignored('Relay', 'not of this round')(log))
-    return `${assumption} A relayed order misses its round, so a lieutenant ignores it.`;
-  return undefined;
+    return [assumption, 'A relayed order misses its round, so a lieutenant ignores it.'];
+  const isInFlight = hasEvent(
+    log,
+    'lose',
+    (event) => (log.detail(event) as EventDetails['lose']).reason === 'in-flight',
+  );
+  return isInFlight ? [assumption, 'An order is still in flight when the run ends.'] : undefined;
 }
 
 const stateOf = (node: NodeView) => node.state as GeneralState;

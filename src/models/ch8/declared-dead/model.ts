@@ -9,7 +9,7 @@
  */
 import type { Invariant, Model, Monitor, WorldView } from '../../../kernel/api/model';
 import { READ_WRITE_CAPTIONS } from '../../parts/captions';
-import { sent } from '../../parts/evidence';
+import { occurs, sent } from '../../parts/evidence';
 import { client } from './client';
 import type { ClientState, Observation } from './client';
 import { member } from './member';
@@ -83,6 +83,10 @@ const noAnswerAfterDeath: Invariant = {
       text: `${saw.by}, replaced in epoch ${declaration.epoch}, serves a ${saw.f} of ${id} in epoch ${saw.epoch}`,
       events: [declaration.event, invoke, ...view.changes(id, 'saw').slice(-1)],
     };
+  },
+  missingWork({ log }) {
+    if (!occurs('decide')(log)) return 'no node is declared dead';
+    return occurs('state', 'stepped down')(log) ? undefined : 'no primary steps down';
   },
 };
 

@@ -1,5 +1,6 @@
 /** A former leader must not change data that a later leader has written or read. */
 import type { Finding, Invariant, Monitor } from '../../../kernel/api/model';
+import { ignored } from '../../parts/evidence';
 import type { StorageState } from './state';
 
 /** Each event that recorded the storage's writes, with their number at that point. */
@@ -37,6 +38,10 @@ const noOldWriter: Invariant = {
     }
     return undefined;
   },
+  missingWork: ({ log, params }) =>
+    params['fencing'] === true && !ignored('Write', 'fenced')(log)
+      ? 'no write reaches the storage after a higher token'
+      : undefined,
 };
 
 /** The read with the highest token, and the first later write with a lower token. */

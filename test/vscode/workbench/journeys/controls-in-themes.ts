@@ -21,7 +21,7 @@ export async function controlsInThemes(workbench: Workbench): Promise<void> {
   const compare = view.locator('.banner.change').getByRole('button', { name: 'Compare' });
   // The banner appears before the new run, and a request for a note on the previous run is dropped.
   await expect.poll(() => eventCount(view)).toBe(REPLY_LOST.withoutLoss);
-  await expect.poll(() => changeBanner(view)).toContain('this time no order');
+  await expect.poll(() => changeBanner(view)).toContain('No order is charged twice');
   await view.locator('.diagram .view').press('a');
   const noteText = view.getByRole('textbox', { name: 'Text of the note, in Markdown' });
   await noteText.fill('A note');

@@ -27,7 +27,7 @@ async function removeFault(workbench: Workbench, folder: string): Promise<Frame>
   await view.locator('.diagram .view').press('F8');
   await expectEvent(view, REPLY_LOST.loss);
   await workbench.page.keyboard.press('u');
-  await expect.poll(() => changeBanner(view)).toContain('this time no order');
+  await expect.poll(() => changeBanner(view)).toContain('No order is charged twice');
   return view;
 }
 
