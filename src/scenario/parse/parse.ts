@@ -84,8 +84,7 @@ export function parseSource(
     ...resolveControls(value, root, resolved.world, { scope, report }),
   ];
   const foundBy = resolveSearch(root as MapTree, available, report);
-  // A kept variant stores the hash of its setup, which refutes a wrong guess of its original.
-  if (resolved.staleVerdictSpan !== undefined) merged?.rejectGuess?.();
+  checkGuessedBase(resolved, merged);
   if (report.hasErrors) return { problems: report.problems() };
   const { isTitleStale, otherRunFrom } = merged ?? {};
   const isAboutStale = isTitleStale && entryAt(ownRoot, 'about') === undefined;
@@ -102,6 +101,14 @@ export function parseSource(
   };
   const inheritedControls = inherited.map(({ item }) => item);
   return { source: { scenario, value, root: ownRoot, inheritedControls }, problems: report.problems() };
+}
+
+/** A kept variant stores the hash of its setup, which refutes a wrong guess of its moved original. */
+function checkGuessedBase(
+  { staleVerdictSpan }: Pick<Scenario, 'staleVerdictSpan'>,
+  merged?: ReturnType<typeof mergeLayers>,
+): void {
+  if (staleVerdictSpan !== undefined) merged?.rejectGuess?.();
 }
 
 /** Removes the roles and faults of a saved test that its code no longer has. */

@@ -127,9 +127,10 @@ function createLayout(column: HTMLElement): (content: ColumnContent) => void {
     const notePx = Math.max(MIN_NOTE.lines * linePx, MIN_NOTE.share * heightPx);
     const roomPx = Math.min(figurePx, heightPx - textPx - notePx);
     const hasRoom = roomPx >= Math.min(figurePx, MIN_FIGURE_PX);
+    const shownTextPx = content!.isIntroduction ? Math.max(textPx, part('.column-text').offsetHeight) : textPx;
     const showsFigure = hasRoom && figurePx > 0;
     if (content!.hasPassage === true)
-      fitPassage(column, showsFigure ? heightPx - textPx - notePx - figurePx : Infinity);
+      fitPassage(column, showsFigure ? heightPx - shownTextPx - notePx - figurePx : Infinity);
     setLength('--text-height', Math.round(textPx));
     return fitNoteAbove(Math.round(heightPx - (hasRoom ? roomPx : 0)));
   }
