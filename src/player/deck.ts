@@ -45,8 +45,8 @@ export interface Deck {
   readonly summary?: ReaderSummary['tables'] | undefined;
   /** The only content of the deck that *Summary* in the side bar opens. */
   readonly readerSummary?: ReaderSummary;
-  /** The only content of the deck that *Test yourself* in the side bar opens: the cards of one round. */
-  readonly readerTest?: readonly TestCard[];
+  /** Set for the tab *Test yourself*, which has no pages, and requests each round from VS Code. */
+  readonly isReaderTest?: true;
   /** The sections of the chapter notes that a run or its what-if can show, by `chapter/page#heading`. */
   readonly sections: { readonly [see: string]: ChapterSection };
 }
@@ -208,6 +208,11 @@ export type TestRequest =
   | { readonly type: 'tested'; readonly id: string; readonly isRight: boolean }
   | { readonly type: 'lesson'; readonly id: string }
   | { readonly type: 'summary' | 'round' };
+
+/** The response to the request `round`. */
+export interface RoundResponse {
+  readonly round: readonly TestCard[];
+}
 
 export interface Question {
   /** Identifies the question of a bundled scenario. A rewording keeps it. */

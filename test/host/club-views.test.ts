@@ -252,14 +252,15 @@ test('a chapter marks its missed questions, and Test yourself records new answer
 
   await click(window, await testRow(window, '8.'));
   await settled(window, window.reload());
-  const { deck, webview, messages } = window.htmlPanel!;
+  const { posted, webview, messages } = window.htmlPanel!;
   const { html } = webview;
-  expect(deck.readerTest!.map(({ id }) => id)).toEqual(['reply-lost', 'reply-lost-with-key', 'cannot-tell-apart']);
+  await settled(window, messages.fire({ type: 'round' }));
+  expect(posted).toMatchObject([
+    { round: ['reply-lost', 'reply-lost-with-key', 'cannot-tell-apart'].map((id) => ({ id })) },
+  ]);
   await settled(window, messages.fire({ type: 'tested', id: 'reply-lost', isRight: true }));
   expect((await testRow(window, '8.')).description).toBe('1 to try again');
   expect(webview.html === html, 'an answer keeps the page').toBe(true);
-  await settled(window, messages.fire({ type: 'round' }));
-  expect(webview.html === html, 'another round reloads the page').toBe(false);
 });
 
 test('Test yourself counts neither a prediction outside the path nor a question of the notes', async () => {

@@ -35,7 +35,7 @@ import './test/test.css';
 function start(deck: Deck): void {
   const root = document.getElementById('player')!;
   if (deck.readerSummary !== undefined) return showReaderSummary(root, deck.title, deck.readerSummary);
-  if (deck.readerTest !== undefined) return showReaderTest(root, deck.title, deck.readerTest);
+  if (deck.isReaderTest) return showReaderTest(root, deck.title);
   const player = new Player(deck, update);
   const progress = restoreProgress(player);
   const stepBar = createStepBar({ move, goTo: (step) => player.goTo(step) });

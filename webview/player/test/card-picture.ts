@@ -7,6 +7,8 @@ import { measureScreen } from '../screen';
 
 /** The padding of the stage, and the width of its scroll bar. */
 const MARGIN_PX = 12;
+/** A picture is enlarged only while it keeps this width, because its labels would wrap. */
+const AMPLE_PX = 500;
 
 const drawnKeys = new WeakMap<HTMLElement, string>();
 
@@ -19,11 +21,12 @@ export function drawCardPicture(stage: HTMLElement, { id, run, question }: TestC
   if (stage.offsetWidth === 0 || drawnKeys.get(stage) === key) return;
   drawnKeys.set(stage, key);
 
+  const maxScale = isStacked ? screen.scale : Math.max(1, Math.min(screen.scale, size.widthPx / AMPLE_PX));
   const { widthPx, heightPx, headsPx, scale, heads, body, description } = questionPicture(
     run,
     question,
     size,
-    screen.scale,
+    maxScale,
   );
   const headsPart = html`<div class="p-heads"><svg class="p-picture" width=${widthPx * scale} height=${headsPx * scale}
     viewBox="0 0 ${widthPx} ${headsPx}">${unsafeSVG(heads)}</svg></div>`;

@@ -1,19 +1,26 @@
 /** *Test yourself* as its own tab in VS Code, which chooses the round and stores the results. */
-import type { TestCard } from '../../../src/player/deck';
+import type { RoundResponse } from '../../../src/player/deck';
 import { acquireHost } from '../host';
 import { Round } from './round';
 import { createTestPage } from './test-page';
 
-export function showReaderTest(root: HTMLElement, title: string, cards: readonly TestCard[]): void {
+export function showReaderTest(root: HTMLElement, title: string): void {
   const host = acquireHost();
-  const round = new Round(cards, ({ id }, isRight) => host?.postMessage({ type: 'tested', id, isRight }));
+  let round: Round | undefined;
+  const startRound = (): void => host?.postMessage({ type: 'round' });
   const show = createTestPage(root, {
     title,
     openLesson: (id) => host?.postMessage({ type: 'lesson', id }),
     openSummary: () => host?.postMessage({ type: 'summary' }),
-    startRound: () => host?.postMessage({ type: 'round' }),
+    startRound,
   });
   document.documentElement.classList.add('p-reading');
-  addEventListener('resize', () => show(round));
-  show(round);
+  addEventListener('resize', () => round && show(round));
+  addEventListener('message', ({ data, origin }: MessageEvent<Partial<RoundResponse> | null>) => {
+    const isInRound = round?.card !== undefined;
+    if (origin !== location.origin || data?.round === undefined || isInRound) return;
+    round = new Round(data.round, ({ id }, isRight) => host?.postMessage({ type: 'tested', id, isRight }));
+    show(round);
+  });
+  startRound();
 }

@@ -1,13 +1,13 @@
-/** The tab *Test yourself*. Its page keeps the state of a round, so only a new round replaces the HTML. */
+/** The tab *Test yourself*. Its page keeps the state of a round, so the HTML is set only once. */
 import { CancellationTokenSource } from 'vscode';
-import type { CancellationToken, WebviewPanel } from 'vscode';
+import type { WebviewPanel } from 'vscode';
 import { MODELS } from '../../../models/registry';
 import { chapterName } from '../../../notes/course/chapters';
 import type { GalleryScenario } from '../../../notes/course/gallery';
 import { pathOf } from '../../../notes/course/paths';
 import { lessonRecords } from '../../../notes/course/progress';
 import { chooseRound } from '../../../base/test-round';
-import type { TestCard, TestRequest } from '../../../player/deck';
+import type { Deck, RoundResponse, TestCard, TestRequest } from '../../../player/deck';
 import { playerHtml } from '../../../player/html/document';
 import { testCardOf } from '../../../player/run/test-card';
 import { openDraft } from '../../../scenario/edit/draft';
@@ -24,15 +24,23 @@ export const { open: openTest, restore: restoreTest } = createChapterTabs('fault
 
 async function showTest(host: Host, chapter: string, panel: WebviewPanel): Promise<void> {
   const closed = new CancellationTokenSource();
-  let rounds = 0;
+  let firstRound: Promise<TestCard[]> | undefined;
   panel.onDidDispose(() => closed.cancel());
   panel.webview.onDidReceiveMessage((request: TestRequest) => handle(request).catch(host.onError));
-  await startRound();
+  const [subtitle, title] = chapterName(chapter, bookEdition());
+  const deck: Deck = { title, subtitle, pages: [], sections: {}, isReaderTest: true };
+  const html = await playerHtml(deck, documentHost(host, closed.token), 'webview');
+  if (closed.token.isCancellationRequested) return;
+  panel.webview.html = html;
+  // The scenarios run while the page loads.
+  firstRound = loadRound(host, chapter);
+  await firstRound;
 
   async function startRound(): Promise<void> {
-    const html = await roundHtml(host, chapter, closed.token);
-    // VS Code ignores unchanged HTML, and two rounds can have the same cards.
-    if (!closed.token.isCancellationRequested) panel.webview.html = `${html}<!-- round ${++rounds} -->`;
+    const cards = firstRound ?? loadRound(host, chapter);
+    firstRound = undefined;
+    const response: RoundResponse = { round: await cards };
+    if (!closed.token.isCancellationRequested) await panel.webview.postMessage(response);
   }
 
   async function handle(request: TestRequest): Promise<void> {
@@ -49,12 +57,10 @@ async function showTest(host: Host, chapter: string, panel: WebviewPanel): Promi
   }
 }
 
-async function roundHtml(host: Host, chapter: string, token: CancellationToken): Promise<string> {
+async function loadRound(host: Host, chapter: string): Promise<TestCard[]> {
   const ids = chooseRound(lessonRecords(host.progress.now, chapter));
   const lessons = pathOf(await host.gallery(), chapter).filter(({ id }) => ids.includes(id));
-  const readerTest = await Promise.all(lessons.map(loadCard));
-  const [subtitle, title] = chapterName(chapter, bookEdition());
-  return playerHtml({ title, subtitle, pages: [], sections: {}, readerTest }, documentHost(host, token), 'webview');
+  return Promise.all(lessons.map(loadCard));
 }
 
 async function loadCard(lesson: GalleryScenario): Promise<TestCard> {

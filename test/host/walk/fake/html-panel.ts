@@ -7,7 +7,13 @@ export class HtmlPanel {
   readonly messages = new EventEmitter<unknown>();
   readonly #disposed = new EventEmitter<undefined>();
   readonly visible = true;
-  readonly webview = { html: '', onDidReceiveMessage: this.messages.event };
+  /** The messages to the page. */
+  readonly posted: unknown[] = [];
+  readonly webview = {
+    html: '',
+    postMessage: (message: unknown) => this.posted.push(message),
+    onDidReceiveMessage: this.messages.event,
+  };
   readonly onDidDispose = this.#disposed.event;
 
   readonly viewType: string;
