@@ -83,7 +83,7 @@ test('a change of the progress refreshes only its rows', async () => {
   expect(await refreshedBy(window, open('reply-lost'))).toBe('all');
   expect(await refreshedBy(window, () => pageOf(window).send({ type: 'predicted', how: 'wrong' }))).toEqual([
     'reply-lost',
-    'ch8/summary',
+    'ch8/test',
     'ch8/unreliable-networks',
   ]);
   expect(await refreshedBy(window, () => pageOf(window).send({ type: 'readToEnd' }))).toContain('ch8');

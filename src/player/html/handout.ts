@@ -272,8 +272,9 @@ function runHtml(open: PrintedRun, remedy: Remedy | undefined, closing: Html, pl
   const state = isMain ? '' : blockHtml('State at the end', open.figures(stepOfClosingState(open), SIDE_PX), SIDE_PX);
   const why = run.why === undefined ? '' : screenOnly(`<h3>Why, and what prevents it</h3>${run.why}`);
   const details = state + why + (isMain ? '' : overview);
+  const fillsSheet = isWholeWidth(messages) || (isMain && open.view === 'sequence');
   if (remedy === undefined)
-    return isWholeWidth(messages)
+    return fillsSheet
       ? sheetHtml(picture, notes) + columnsHtml(details + closing)
       : sheetHtml(picture, notes + details + closing);
 
