@@ -174,8 +174,10 @@ test('three members insert, merge, refresh, present and print', async () => {
     if (name === 'Vera') await write(...Object.entries(secret)[0]!);
     await run('insertRun');
     await settled(page.send({ type: 'experiment', run: page.run, experiment: { params: { retries: 0 } } }));
-    await settled(page.send({ type: 'viewChanged', view: { tab: 'sequence' } }));
-    await insertLesson([event, `whatif-${name}`]);
+    await run('addNote', { event, text: `whatif-${name}` });
+    for (const { panel } of window.tabs.tabs)
+      await settled(panel?.page?.send({ type: 'viewChanged', view: { tab: 'sequence' } }));
+    await run('insertRun');
     await openRecording('trace.json', TREE);
     await run('insertRecording');
     expect(window.alerts).toEqual([]);
@@ -208,6 +210,7 @@ test('three members insert, merge, refresh, present and print', async () => {
       expect(output.match(/\w+-(?:Anna|Boris|Vera)|Secret|hidden@/g)!.sort()).toEqual(texts.sort());
   }
   const { deck } = window.htmlPanel!;
+  expect(deck.pages.flatMap(({ view }) => view ?? [])).toEqual(['space-time', 'sequence']);
   const cards = deck.pages.flatMap((page) => page.run?.notes ?? []).filter(({ byline }) => byline);
   expect(cards.map(({ letter, event }) => [letter, event])).toEqual(
     [...'ABAABA'].map((letter) => [letter, letter === 'A' ? loss : request]),

@@ -64,14 +64,15 @@ export interface RunPage extends Page {
 export function* runPage(loaded: LoadedRun, options: RunPageOptions): Generator<void, RunPage> {
   const { trace, draft, missing = [] } = loaded;
   const { name, start, lesson, questions = [] } = options;
-  const notes = [...(options.notes ?? []), ...playerNotes(loaded.notes)];
+  const { notes: ofDocument = [] } = options;
+  const remarks = ofDocument.filter(({ sources }) => sources !== undefined);
+  const notes = [...ofDocument.filter((note) => !remarks.includes(note)), ...playerNotes(loaded.notes), ...remarks];
   const explanation = explainedOf(trace)?.explanation;
   if (explanation !== undefined) {
     const page = yield* timelinePage(trace, explanation, notes);
     return { ...page, id: slugOf(name), bylines: bylinesOf(notes), omissions: [...missing, ...page.omissions] };
   }
   checkLength(trace);
-  const remarks = notes.filter(({ sources }) => sources !== undefined);
   const noted = [...[...loaded.notes, ...remarks].map(({ event }) => event), ...(start === undefined ? [] : [start])];
   const steps = stepsOf(trace, noted);
   const part = options.part && withAskingSteps(options.part, questions, steps);

@@ -7,7 +7,7 @@ import { placesOf } from '../../../notes/remarks/places';
 import type { Place } from '../../../notes/remarks/places';
 import { readPictures } from '../pictures/picture-file';
 
-/** The pictures of one render share their tokens, so each file is read once. */
+/** The pending reads, which the pictures of one render share. A later drawing reads the files again. */
 const placesByTokens = new WeakMap<readonly Token[], Promise<(Place | undefined)[]>>();
 
 /** `index` counts the inserted pictures of the document. */
@@ -16,7 +16,11 @@ export async function previewedRemarks(
   index: number,
   document: Uri,
 ): Promise<readonly InsertedRemark[]> {
-  if (!placesByTokens.has(tokens)) placesByTokens.set(tokens, placeOfEachPicture(tokens, document));
+  if (!placesByTokens.has(tokens))
+    placesByTokens.set(
+      tokens,
+      placeOfEachPicture(tokens, document).finally(() => placesByTokens.delete(tokens)),
+    );
   return (await placesByTokens.get(tokens)!)[index]?.remarks ?? [];
 }
 
