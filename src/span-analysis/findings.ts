@@ -267,9 +267,13 @@ function base<K extends Finding['kind']>(
   ns: number,
   named = spans[0]!,
 ) {
-  const alike = [named, ...spans.filter((span) => graph.service[span] === graph.service[named])];
+  const { texts, service } = graph;
+  const isAlike = (span: number): boolean => service[span] === service[named];
+  const alike = named === spans[0] && spans.every(isAlike) ? spans : [named, ...spans.filter(isAlike)];
   const { caller, callee } = partiesOf(graph, alike);
-  return { kind, ...namesOf(graph, named), lane: ownName(graph, alike), spans, us: ns / 1000, caller, callee };
+  const { name, label } = operationName(graph, named);
+  const lane = ownName(graph, alike);
+  return { kind, service: texts[service[named]!]!, lane, name, label, spans, us: ns / 1000, caller, callee };
 }
 
 function totalNs({ start, end }: SpanGraph, spans: readonly number[]): number {
