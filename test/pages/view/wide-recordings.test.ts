@@ -95,3 +95,11 @@ test('a repeated sequence unfolds in order, and folds again', async () => {
   await view.press('f');
   await expect.poll(caption).toContain('web repeats a sequence 6 times');
 });
+
+test('an agent opens at its first model call, although the time table selects all of them', async () => {
+  view = await stage.open({ ...LAPTOP, spans: read('agent-loop.json') });
+  await expect.poll(caption).toContain('“chat m-large” (1 of 9)');
+  await expect.poll(() => view.page.locator('.where .time').innerText()).toBe('2 ms');
+  await view.press('ArrowRight');
+  await expect.poll(caption).toContain('calls search_docs');
+});

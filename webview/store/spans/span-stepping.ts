@@ -2,7 +2,7 @@
 import { spanAtEvent } from '../../../src/trace/span-report/event-span';
 import type { Explanation } from '../../../src/trace/span-report/explanation';
 import type { SpanStep } from '../../../src/trace/span-report/selection';
-import { treeRowsOf } from '../../../src/trace/span-report/tree-rows';
+import { isWithin, treeRowsOf } from '../../../src/trace/span-report/tree-rows';
 import type { TreeRows } from '../../../src/trace/span-report/tree-rows';
 import { rowOfSelection } from '../../../src/trace/span-report/tree-targets';
 import { spanCaption } from '../../../src/trace/story/span-captions';
@@ -91,7 +91,9 @@ export function createSpanStepping(
         return messages.length > 0 ? messages : [state.step];
       },
       get us() {
-        const step = state.spanSelection?.step;
+        const selected = selectedStep(run, rows);
+        const shown = steps.at(steps.indexOf(selected));
+        const step = isSplitGroup(selected, shown) ? shown : state.spanSelection?.step;
         return step && Math.round(timeOfStep(rows, step));
       },
       get repetition() {
@@ -102,10 +104,17 @@ export function createSpanStepping(
       goTo: (index) => select(rows, steps.at(Math.max(0, Math.min(steps.count - 1, index)))),
     };
 
+    /** A finding or a row of the time table can select a group that is not one step. Its first step is then shown. */
+    function isSplitGroup({ row }: SpanStep, shown: SpanStep): boolean {
+      if (rows.isGroup[row] !== 1 || shown.row === row) return false;
+      return shown.repetition !== undefined || isWithin(rows, shown.row, row);
+    }
+
     /** A selected span that has no step, such as one call of a repetition, is described by itself. */
     function describedStep(): SpanStep {
       const selected = selectedStep(run, rows);
       const step = steps.at(steps.indexOf(selected));
+      if (isSplitGroup(selected, step)) return step;
       const isFold = rows.isGroup[step.row] === 1 || step.repetition !== undefined;
       const isPart = isFold
         ? selected.repetition !== undefined
