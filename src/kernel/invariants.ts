@@ -25,13 +25,15 @@ export function checkInvariants(world: WorldState, when: 'always' | 'end'): void
     if (world.violated[i] === 1) continue;
     world.violated[i] = 1;
     const { id } = invariant;
-    const { text, transcript } = finding;
+    const { evidence, text, transcript } = finding;
     const node = last >= 0 ? log.node[last]! : 0;
     emitCaused(world, node, KIND.violation, last, -1, id, {
       invariant: id,
       detail: finding.detail,
       events: finding.events,
-      ...(text !== undefined && { facts: { text, ...(transcript !== undefined && { transcript }) } }),
+      ...(text !== undefined && {
+        facts: { text, ...(transcript !== undefined && { transcript }), ...(evidence && { evidence }) },
+      }),
     });
   }
 }

@@ -220,6 +220,8 @@ export interface Finding {
   /** Continues `text`, a full clause, if the violation ends with a permanent fault: `it gets the write`. */
   readonly recovery?: string;
   readonly events: readonly number[];
+  /** The evidence for `text`, if it corrects `events`, which are part of the trace hash. */
+  readonly evidence?: readonly number[];
 }
 
 export interface Invariant {

@@ -145,9 +145,13 @@ export function startMergedTraceJob(comparison: RunComparison, title: string): M
     switch (kind[row]) {
       case KIND.violation: {
         const proof = original as EventDetails['violation'];
+        const mergedRows = (events: readonly number[]): number[] =>
+          events.map((each) => rows[each] ?? -1).filter((each) => each >= 0);
+        const { facts } = proof;
         return {
           ...proof,
-          events: proof.events.map((evidence) => rows[evidence] ?? -1).filter((evidence) => evidence >= 0),
+          events: mergedRows(proof.events),
+          ...(Array.isArray(facts?.evidence) && { facts: { ...facts, evidence: mergedRows(facts.evidence) } }),
         };
       }
       case KIND['timer-set']: {

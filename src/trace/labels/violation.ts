@@ -29,9 +29,16 @@ export function displayedDetail(trace: Trace, i: number, isTranscript = false): 
   const recovery = isTranscript ? undefined : recoveryAt(trace, i);
   if (recovery !== undefined) return { ...violation, detail: recovery.text, facts: { recovers: true } };
   const text = (isTranscript ? facts?.transcript : undefined) ?? facts?.text;
-  if (typeof text === 'string') return { ...violation, detail: text };
+  if (typeof text === 'string')
+    return { ...violation, detail: text, events: evidenceOf(facts?.evidence, i) ?? violation.events };
   const stored = isTranscript ? rewordings : { ...violationCaptions, ...rewordings };
   return { ...violation, detail: reworded(violation.detail, stored) };
+}
+
+/** The facts in a trace file are not validated. */
+function evidenceOf(evidence: unknown, violation: number): readonly number[] | undefined {
+  const isEarlierEvent = (event: number): boolean => Number.isInteger(event) && event >= 0 && event < violation;
+  return Array.isArray(evidence) && evidence.every(isEarlierEvent) ? evidence : undefined;
 }
 
 /** Returns the displayed description of a violation, or undefined for any other event. */

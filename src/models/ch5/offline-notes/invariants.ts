@@ -1,6 +1,7 @@
 /** Guarantees for offline edits: none is lost or applied twice, and the devices converge. */
 import { deepEqual } from '../../../base/plain';
 import type { Invariant, WorldView } from '../../../kernel/api/model';
+import type { EventDetails } from '../../../kernel/event';
 import { visibleFields } from './merge';
 import { byChangeId } from './state';
 import type { DeviceState, ServerState } from './state';
@@ -9,6 +10,22 @@ const serverOf = (view: WorldView): ServerState => view.byRole('server')[0]!.sta
 
 const isSynced = ({ unsent, since }: DeviceState, view: WorldView): boolean =>
   unsent.length === 0 && since >= serverOf(view).log.length;
+
+/** Returns the first change of the server after which it has logged an edit, and no note has that edit. */
+function lossOf(view: WorldView, edit: string): number[] {
+  const changes = view.changes(view.byRole('server')[0]!.id, 'log');
+  let state: Pick<ServerState, 'log' | 'notes'> = { log: [], notes: {} };
+  for (const event of changes) {
+    state = { ...state, ...(view.log.detail(event) as EventDetails['state']).set };
+    if (state.log.some(({ id }) => id === edit) && !liveEdits(state.notes).includes(edit)) return [event];
+  }
+  return changes.slice(-1);
+}
+
+function liveEdits(notes: ServerState['notes']): string[] {
+  const live = Object.values(notes).filter(({ deletedBy }) => deletedBy === '');
+  return live.flatMap(({ parts }) => Object.values(parts).flat()).map(({ id }) => id);
+}
 
 const noEditLost: Invariant = {
   id: 'no-edit-lost',
@@ -22,15 +39,14 @@ const noEditLost: Invariant = {
   when: 'end',
   check(view) {
     const { log, notes } = serverOf(view);
-    const kept = new Set(log.flatMap(({ base }) => base));
-    for (const { parts, deletedBy } of Object.values(notes))
-      if (deletedBy === '') for (const { id } of Object.values(parts).flat()) kept.add(id);
+    const kept = new Set([...log.flatMap(({ base }) => base), ...liveEdits(notes)]);
     const lost = log.find(({ id, value }) => value !== null && !kept.has(id));
     return (
       lost && {
         detail: `“${lost.text}” is gone, and nobody has seen it`,
         text: `“${lost.text}” is lost, and no user chose to replace it`,
         events: [view.changes(view.byRole('server')[0]!.id, 'log').at(log.indexOf(lost))!],
+        evidence: lossOf(view, lost.id),
       }
     );
   },
