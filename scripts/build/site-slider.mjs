@@ -6,29 +6,35 @@ import { root } from '../shell.mjs';
 import { importSource } from './import-source.mjs';
 
 const {
-  HEADS_PX,
   MODELS,
   RESULT_TEXTS,
   RULES,
   causeHighlight,
+  drawSequence,
   embedRun,
   htmlText,
+  layOutSequence,
   lookOfSentence,
   openDraft,
   openRun,
+  openSequence,
   pinNotes,
   runScenario,
   runTrack,
   runWhatIf,
   shownSentence,
   stepsOf,
+  svgTextOf,
   trackText,
   whatIfText,
 } = await importSource(`
   export { RESULT_TEXTS, trackText } from './src/base/control';
   export { lookOfSentence, shownSentence } from './src/diagram/content/result/sentence';
   export { RULES } from './src/diagram/style';
-  export { HEADS_PX } from './src/formats/svg/lane-headers';
+  export { drawSequence } from './src/diagram/sequence/draw/picture';
+  export { layOutSequence } from './src/diagram/sequence/layout/plan';
+  export { svgTextOf } from './src/formats/svg/node-text';
+  export { openSequence } from './src/player/run/open-sequence';
   export { MODELS } from './src/models/registry';
   export { htmlText } from './src/notes/markdown/html-text';
   export { runTrack } from './src/player/run/control-track';
@@ -46,7 +52,7 @@ const {
 const SCENARIO = 'media/scenarios/ch8/last-write-loses.scenario.yaml';
 const LINK = 'ch8.html#last-write-loses/1';
 const WIDTHS_PX = { phone: 328, laptop: 620 };
-const MAX_STORY_PX = 350;
+const HEIGHT_PX = 420;
 
 export const SLIDER_STYLE = `${RULES}
 ${readFileSync(join(root, 'webview/ui/lesson/value-control.css'), 'utf8')}
@@ -90,16 +96,15 @@ export function sliderHtml() {
   const { draft } = openDraft(readFileSync(join(root, SCENARIO), 'utf8'), MODELS);
   const [control] = draft.scenario.controls;
   const track = runTrack({ scenario: draft.text, controls: [control], positions: [control.own], control: 0 });
-  const frames = track.map((_, position) =>
-    frameOf(position === control.own ? ownRun(draft) : runAt(draft, control, position)),
-  );
+  const runs = track.map((_, position) => (position === control.own ? ownRun(draft) : runAt(draft, control, position)));
+  const frames = framesOf(runs.map((run) => openRun(run, WIDTHS_PX.laptop)));
   const templates = frames.map(
     ({ svg, sentence }, k) => `<template data-value="${control.texts[k]}">${sentence}${svg}</template>`,
   );
   return `<section class="demo" aria-labelledby="demo-title">
 <div><h2 id="demo-title">Drag the clock skew</h2>
 ${controlHtml(control, track)}</div>
-<div id="demo-picture" role="img" aria-label="Space-time diagram of two writes">${frames[control.own].svg}</div>
+<div id="demo-picture" role="img" aria-label="Sequence diagram of two writes">${frames[control.own].svg}</div>
 <div><div id="demo-sentence" role="status">${frames[control.own].sentence}</div>
 <p>alice writes first, and bob writes after her. With <a href="${LINK}">last write wins</a>, each replica keeps the write with the higher timestamp.</p></div>
 ${templates.join('\n')}
@@ -133,12 +138,12 @@ function runAt(draft, control, position) {
   return runWhatIf({ scenario: whatIfText(draft, 'What-if'), gesture, isPreview: true }).run;
 }
 
-function frameOf(run) {
-  const pictures = Object.entries(WIDTHS_PX).map(([device, widthPx]) => ({
-    device,
-    ...openRun(run, widthPx, { maxPx: MAX_STORY_PX }),
+function framesOf(opened) {
+  const byDevice = Object.entries(WIDTHS_PX).map(([device, widthPx]) => picturesOf(opened, device, widthPx));
+  return opened.map(({ scene }, k) => ({
+    svg: byDevice.map((pictures) => pictures[k]).join(''),
+    sentence: sentenceHtml(shownSentence(scene)),
   }));
-  return { svg: pictures.map(svgOf).join(''), sentence: sentenceHtml(shownSentence(pictures[0].scene)) };
 }
 
 function sentenceHtml(sentence) {
@@ -147,7 +152,14 @@ function sentenceHtml(sentence) {
   return `<p class="${lookOfSentence(sentence)}">${marked}</p>`;
 }
 
-function svgOf({ device, widthPx, heightPx, steps, heads, draw, scene }) {
-  const story = `<svg y="${HEADS_PX}" width="${widthPx}" height="${heightPx}">${draw(steps.length - 1, causeHighlight(shownSentence(scene)))}</svg>`;
-  return `<svg class="on-${device}" aria-hidden="true" viewBox="0 0 ${widthPx} ${HEADS_PX + Math.max(heightPx, MAX_STORY_PX)}">${heads()}${story}</svg>`;
+/** All positions have the same size, so that the page does not move during a drag. */
+function picturesOf(opened, device, widthPx) {
+  const layouts = opened.map((open) => layOutSequence(openSequence(open).whole, { widthPx, heightPx: HEIGHT_PX }));
+  const size = ['widthPx', 'heightPx'].map((key) => Math.max(...layouts.map((layout) => layout[key])));
+  return opened.map((open, k) => {
+    const { whole, highlightIn } = openSequence(open);
+    const highlight = highlightIn(whole, causeHighlight(shownSentence(open.scene)));
+    const content = svgTextOf(drawSequence(layouts[k], { highlight, isEnding: true }));
+    return `<svg class="on-${device}" aria-hidden="true" viewBox="0 0 ${size.join(' ')}">${content}</svg>`;
+  });
 }

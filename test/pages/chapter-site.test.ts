@@ -140,10 +140,10 @@ test.for(Object.entries(DEVICES))(
   async ([, device]) => {
     const page = await openIndex(device);
     const slider = page.getByRole('slider', { name: 'Clock of node-1 is ahead by' });
-    const picture = page.getByRole('img', { name: 'Space-time diagram of two writes' });
+    const picture = page.getByRole('img', { name: 'Sequence diagram of two writes' });
     expect((await picture.boundingBox())!.y).toBeLessThan(device.viewport.height * 0.6);
     expect(await page.getByRole('status').locator('mark').innerText()).toBe('The clock of node-1 is ahead');
-    expect(await picture.locator('.highlight').count()).toBeGreaterThan(0);
+    expect(await picture.locator('.seq-highlight').count()).toBeGreaterThan(0);
     await slider.fill('10');
     expect(await page.getByRole('status').innerText()).toMatch(/^Both writes get the timestamp 12.ms/);
     const withoutLoss = await picture.textContent();
