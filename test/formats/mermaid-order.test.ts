@@ -194,8 +194,8 @@ describe('the lines', () => {
     ];
     const trace = traceOfSteps(steps, ['p', 'q', 'r']);
     expect(textOf(trace)).toMatch(/restarted\n.*still down$/);
-    const { outages } = sequenceDiagramOf(runToEnd(sceneOf(trace)), {});
-    expect(outages.filter(({ lane }) => lane === 2)).toMatchObject([{ look: 'down', from: 2, to: 4 }]);
+    const { blocks } = sequenceDiagramOf(runToEnd(sceneOf(trace)), {});
+    expect(blocks.filter(({ lane }) => lane === 2)).toMatchObject([{ kind: 'down', start: 2, end: 3 }]);
     expect(orderDefects(trace, sequenceFor(trace))).toEqual([]);
   });
 

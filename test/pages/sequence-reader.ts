@@ -14,16 +14,16 @@ export function readSequence() {
   const scroller = root.querySelector('.scroller')!;
   const picture = scroller.querySelector('svg')!.getBoundingClientRect();
   const all = (selector: string): Element[] => [...root.querySelectorAll(selector)];
-  const marks = all('svg :is(text, .seq-icon, .seq-cross, .seq-envelope, .seq-tick, .seq-plate, line.seq-line)').map(
-    (mark) => ({
-      name: mark.textContent || mark.classList.value,
-      box: mark.getBoundingClientRect(),
-      // The heads cover the rows that scroll beneath them.
-      isHead: mark.closest('.seq-heads') !== null,
-      row: mark.closest('.seq-rows > g'),
-      carriesOthers: mark.matches('.seq-plate, line, rect.seq-tick'),
-    }),
-  );
+  const marks = all(
+    'svg :is(text, .seq-icon, .seq-cross, .seq-envelope, .seq-tick, .seq-plate:not(.seq-unframed), line.seq-line:not(.seq-slope))',
+  ).map((mark) => ({
+    name: mark.textContent || mark.classList.value,
+    box: mark.getBoundingClientRect(),
+    // The heads cover the rows that scroll beneath them.
+    isHead: mark.closest('.seq-heads') !== null,
+    row: mark.closest('.seq-rows > g'),
+    carriesOthers: mark.matches('.seq-plate, line, rect.seq-tick'),
+  }));
   const overlap = (a: DOMRect, b: DOMRect): boolean =>
     a.left + 1 < b.right && b.left + 1 < a.right && a.top + 1.5 < b.bottom && b.top + 1.5 < a.bottom;
   const overlaps = marks.flatMap((a, k) =>
@@ -33,10 +33,13 @@ export function readSequence() {
       .filter((b) => a.row !== b.row || !(a.carriesOthers || b.carriesOthers))
       .map((b) => `${a.name} | ${b.name}`),
   );
-  const rows = all('.seq-rows > g').map((row) => ({
+  const rows = all('.seq-rows > g:not(.seq-marker)').map((row) => ({
     id: row.getAttribute('data-line')!,
-    text: row.querySelector(':scope > text')!.textContent,
-    y: Math.round(row.querySelector('.seq-plate, .seq-line')!.getBoundingClientRect().top - picture.top),
+    text: row.querySelector(':scope > text')?.textContent ?? '',
+    y: Math.round(
+      row.querySelector('.seq-plate, .seq-line, .seq-arrowhead, .seq-envelope')!.getBoundingClientRect().top -
+        picture.top,
+    ),
     isInFlight: row.querySelector('.seq-envelope') !== null,
   }));
   return {

@@ -4,6 +4,7 @@ import { addTo } from '../../base/structures/collections';
 import { isOldVersion } from '../../trace/figures/data';
 import type { Box } from '../../trace/figures/data';
 import { figuresIn } from '../../trace/figures/declared';
+import { MAX_SHORT_LIST } from '../../trace/figures/reader';
 import type { ListContext } from '../../trace/figures/reader';
 import { listOf } from '../../trace/figures/values';
 import { KIND } from '../../trace/trace';
@@ -163,7 +164,7 @@ function withoutDrawnEntries({ columns, info }: Scene, change: Found, previous: 
 function withCommittedPredecessor(scene: Scene, change: Found, earlier: readonly Found[]): Found {
   if (change.boxes.length !== 1 || change.boxes[0]!.look !== 'safe') return change;
   const list = listOfChange(scene, change, true);
-  const predecessor = list?.whole?.[list.first - 1];
+  const predecessor = list !== undefined && list.length <= MAX_SHORT_LIST ? list.whole?.[list.first - 1] : undefined;
   if (predecessor?.look !== 'safe' || predecessor.text === change.boxes[0]!.text) return change;
   const lastDrawn = earlier
     .filter(({ figure, part }) => figure === change.figure && part === change.part)

@@ -61,7 +61,7 @@ function timeOnLane({ columns: { t } }: Scene, { shapes, ys }: SequenceLayout, l
 function eventsOnLane(row: Row, lane: number): readonly number[] {
   if (row.is === 'arrow') {
     if (row.to === lane && row.end === 'head') return row.events.slice(0, 1);
-    return row.from === lane ? [row.send] : [];
+    return row.from === lane && row.departure === undefined ? [row.send] : [];
   }
   // A partition applies to all lanes.
   const isOnLane = row.position === lane || row.look === 'network' || row.look === 'wall';

@@ -4,6 +4,7 @@ import { KIND } from '../../trace/trace';
 import type { Row } from '../content/sequence/rows';
 import type { TextFrame } from '../content/text-frame';
 import { markedEvents, messageEventsOf } from '../draw/highlighted-events';
+import { isMarkerRow } from './layout/block-widths';
 
 type Story = Pick<TextFrame, 'axis' | 'scene'>;
 
@@ -33,6 +34,8 @@ export function sequenceHighlight(
   ].filter((row) => row >= 0);
   const marked = markedEvents(story, highlight, notes.length > 0).flatMap((event) => {
     const own = rowsWith(rows, [event, ...messageEventsOf(story, event)]);
+    const texts = own.filter((row) => !isMarker(rows[row]!));
+    if (texts.length > 0) return texts;
     return own.length > 0 ? own : rowsOfStep(story, rows, event);
   });
   return {
@@ -85,10 +88,16 @@ function noteOf(
   const { kind, node, t } = scene.columns;
   const isAtMark = (other: number): boolean => node[other] === node[event] && t[other] === t[event];
   const isOutgoing = (other: number): boolean => kind[other] === KIND.send || kind[other] === KIND.lose;
-  const atMark = rowsWhere(rows, (events) => isAtMark(events[0]!) && !events.every(isOutgoing));
+  const shown = rowsWhere(rows, (events) => isAtMark(events[0]!) && !events.every(isOutgoing));
+  const hasSource = (row: EventRow): boolean => row.is === 'note' && row.sources?.some(isAtMark) === true;
+  const atMark = rows.flatMap((row, k) => ((shown.includes(k) && !isMarker(row)) || hasSource(row) ? k : []));
   const preferred = atMark.filter((row) => isPreferred(rows[row]!));
   const candidates = preferred.length > 0 ? preferred : atMark;
   return candidates.findLast((row) => rows[row]!.events.includes(event)) ?? candidates.at(-1) ?? -1;
+}
+
+function isMarker(row: EventRow): boolean {
+  return row.is === 'note' && isMarkerRow(row);
 }
 
 function rowsWith(rows: readonly EventRow[], wanted: readonly number[]): number[] {

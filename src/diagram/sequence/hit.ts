@@ -1,8 +1,10 @@
 /** Finds what a sequence diagram has at a point. */
+import { blockBox } from './layout/block-boxes';
+import { isMarkerRow } from './layout/block-widths';
 import { padded } from './layout/metrics';
 import type { Box } from './layout/metrics';
 import type { SequenceLayout } from './layout/plan';
-import { nearestLine } from './layout/row-boxes';
+import { nearestLine, slopeAt } from './layout/row-boxes';
 
 /** The max distance from a lifeline, and from a part of a row. */
 const REACH_PX = { lifeline: 10, row: 3 };
@@ -27,7 +29,10 @@ export function sequenceHit(layout: SequenceLayout, x: number, y: number): Seque
 
   const row = nearestLine(boxes, x, y);
   const contains = ({ left, right, top, bottom }: Box): boolean => left <= x && x <= right && top <= y && y <= bottom;
-  if (boxes[row]?.parts.some((part) => contains(padded(part, 0, REACH_PX.row))))
+  if (row >= 0 && slopeAt(boxes, x, y) === row) return { ...nearest, part: 'arrow', row };
+  if (boxes[row]?.parts.some((part) => contains(padded(part, 0, REACH_PX.row))) && !isMarkerRow(diagram.rows[row]!))
     return { ...nearest, part: diagram.rows[row]!.is, row };
-  return { ...nearest, part: distances[lane]! <= REACH_PX.lifeline ? 'lifeline' : 'none', row };
+  // A block covers its lifeline, and stands for it.
+  const isInBlock = diagram.blocks.some((block) => block.lane === lane && contains(blockBox(layout, block)));
+  return { ...nearest, part: isInBlock || distances[lane]! <= REACH_PX.lifeline ? 'lifeline' : 'none', row };
 }

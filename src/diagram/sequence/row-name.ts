@@ -15,18 +15,30 @@ export function rowName(diagram: SequenceDiagram, k: number): string {
   ].join('; ');
 }
 
-function arrowName(diagram: SequenceDiagram, { end, from, head, paragraphs, remark, to }: ArrowRow): string {
+function arrowName(diagram: SequenceDiagram, { departure, end, from, head, paragraphs, remark, to }: ArrowRow): string {
   const facts = [
     paragraphs.join(' '),
     remark,
+    departure !== undefined && end === 'head' && 'arrives',
     end === 'envelope' && 'in flight',
     head === 'cross' && 'ends in a cross',
   ];
   return `${laneName(diagram, from)} to ${laneName(diagram, to)}: ${facts.filter(Boolean).join(', ')}`;
 }
 
-function noteName(diagram: SequenceDiagram, { lastLane, lists, look, paragraphs, position, votes }: NoteRow): string {
-  const text = [...paragraphs, ...lists.map((list) => list.text), ...(votes ? [votes.name] : [])].join('; ');
+function noteText(diagram: SequenceDiagram, { edge, events, lists, look, paragraphs, votes }: NoteRow): string {
+  if (look === 'point') return `linearization point ${paragraphs[0]}`;
+  if (edge !== undefined && paragraphs.length === 0) return `${edge.side} of “${edge.name}”`;
+  if (look === 'departure') {
+    const arrow = diagram.rows.find((row): row is ArrowRow => row.is === 'arrow' && row.send === events[0]);
+    return arrow === undefined ? 'sends a message' : `sends ${arrow.paragraphs[0]} to ${laneName(diagram, arrow.to)}`;
+  }
+  return [...paragraphs, ...lists.map((list) => list.text), ...(votes ? [votes.name] : [])].join('; ');
+}
+
+function noteName(diagram: SequenceDiagram, row: NoteRow): string {
+  const { lastLane, look, position } = row;
+  const text = noteText(diagram, row);
   if (look === 'result') return `Result: ${text}`;
   if (look === 'wall' || look === 'network' || look === 'wait') return text;
   const lanes = lastLane === undefined ? [position] : [position, lastLane];

@@ -7,7 +7,7 @@ import type { Box, BoxesData, BoxesRowData } from './data';
 import { createListEntries } from './list-entries';
 import type { ListEntries, Lists } from './list-entries';
 import {
-  MAX_SHORT_LIST,
+  MAX_WHOLE_LIST,
   bodyOf,
   hasRole,
   headOf,
@@ -95,7 +95,7 @@ export function createListsReader(trace: Trace, figure: BoxesFigure, emit: Emit)
       first: positions[0] ?? -1,
       last: positions.at(-1) ?? -1,
       isAddition: changed.length > 0 && now.length - (before?.length ?? 0) >= changed.length && keepsLooks(before, now),
-      whole: length <= MAX_SHORT_LIST ? boxesOf(now, start, now.length) : undefined,
+      whole: length <= MAX_WHOLE_LIST ? boxesOf(now, start, now.length) : undefined,
     };
   }
 

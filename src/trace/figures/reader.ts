@@ -48,10 +48,12 @@ export interface ListContext {
   readonly last: number;
   /** True if all changed entries are new. */
   readonly isAddition: boolean;
-  /** All entries, if the list has at most `MAX_SHORT_LIST`. */
+  /** All entries, if the list has at most `MAX_SHORT_LIST`, or `MAX_WHOLE_LIST` if it is a state field. */
   readonly whole?: readonly Box[] | undefined;
 }
 export const MAX_SHORT_LIST = 3;
+/** Max length of a list that a sequence diagram shows whole, if that list is the result. */
+export const MAX_WHOLE_LIST = 5;
 
 export type Emit = (change: LaneChange) => void;
 

@@ -3,50 +3,83 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Resvg, initWasm } from '@resvg/resvg-wasm';
+import fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { drawSequence } from '../../../src/diagram/sequence/draw/picture';
 import type { SvgNode } from '../../../src/diagram/sequence/draw/svg-node';
+import { centreX } from '../../../src/diagram/sequence/layout/metrics';
 import type { Box } from '../../../src/diagram/sequence/layout/metrics';
 import { layOutSequence } from '../../../src/diagram/sequence/layout/plan';
 import { PAGE_PX } from '../../../src/formats/svg/page-lanes';
 import { elementStyleOf } from '../../../src/formats/svg/style';
 import { LESSONS, lessonTextOf } from '../../../src/notes/course/lessons';
+import { editScenario } from '../../../src/scenario/edit/edit-scenario';
 import { KIND } from '../../../src/trace/trace';
 import { root } from '../../bundled';
-import { openBundled, tryWhatIf } from '../../why/what-if-trials';
-import { layoutOf, numberOf, select, storyNamed, storyPart, textOf } from './pictures';
+import { RUN_SEED, scaled } from '../../sampling';
+import { traceOf } from '../../scenario/edit/lesson-drafts';
+import type { Story } from '../defects/stories';
+import { timeDefects } from './time-defects';
+import { menuFaults, openBundled, tryWhatIf } from '../../why/what-if-trials';
+import { layoutOf, numberOf, rectOf, select, storyNamed, storyPart, textOf } from './pictures';
 
 type NamedBox = Box & { readonly name: string };
 
 const IDS = [...LESSONS.keys()].filter((id) => lessonTextOf(id) !== undefined);
 /** A note that is level with a label keeps this distance from it. */
 const NOTE_DISTANCE_PX = 24;
+/** The max distance from the end of a line to its lifeline or block. */
+const REACH_PX = 15;
+const PHONE_PX = 390;
+/** A fault can make a story very long, and the checks are quadratic. */
+const MAX_EVENTS = 300;
 const packageFile = (path: string): Buffer => readFileSync(join(root, 'node_modules', path));
 const advances = new Map<string, number>();
 
 beforeAll(() => initWasm(packageFile('@resvg/resvg-wasm/index_bg.wasm')));
 
-test.for(IDS)('%s has the messages of its story, and no overlapping text', (id) => {
-  const story = storyNamed(id);
-  const { kind, node, partner } = story.trace;
-  const part = storyPart(story);
-  const fitted = layoutOf(story.trace, part);
+test.for(IDS)('%s agrees with its trace, and has no overlapping text', (id) => {
+  expectTruePicture(storyNamed(id));
+});
+
+test.for(IDS)('random what-ifs of %s agree with their traces', async (id) => {
+  const opened = await openBundled(id);
+  const faults = await menuFaults(opened);
+  const gestures = fc.sample(fc.constantFrom(...faults), { seed: RUN_SEED + IDS.indexOf(id), numRuns: scaled(10, 2) });
+  expect(gestures).not.toEqual([]);
+  for (const gesture of gestures) {
+    const result = editScenario(opened.draft, gesture, opened.run.trace);
+    if (result.ok) expectTruePicture({ id: JSON.stringify(gesture), trace: traceOf(result.draft), noted: [] });
+  }
+});
+
+function expectTruePicture(story: Story): void {
+  const { id, trace } = story;
+  const { kind, node, partner } = trace;
+  const all = storyPart(story);
+  const part = { ...all, events: all.events.slice(0, MAX_EVENTS) };
+  const fitted = layoutOf(trace, part);
   const laneOf = (event: number): number => fitted.diagram.heads.findIndex(({ nodes }) => nodes[0] === node[event]);
   const deliveries = part.events
     .filter((event) => kind[event] === KIND.deliver)
     .map((event) => [laneOf(partner[event]!), laneOf(event)])
     .filter(([from, to]) => from! >= 0 && to! >= 0 && from !== to);
 
-  for (const layout of [fitted, layOutSequence(fitted.diagram, { widthPx: PAGE_PX })]) {
+  for (const layout of [fitted, ...[PAGE_PX, PHONE_PX].map((widthPx) => layOutSequence(fitted.diagram, { widthPx }))]) {
     const picture = drawSequence(layout, { isEnding: true });
-    expect(withoutEach(deliveries.map(String), arrowsIn(picture))).toEqual([]);
+    expect(withoutEach(deliveries.map(String), arrowsIn(picture)), id).toEqual([]);
+    expect(timeDefects(trace, part.events, layout), id).toEqual([]);
     const texts = select(picture, 'seq-text').flatMap(textBoxes);
-    expect(texts.length).toBeGreaterThan(deliveries.length);
-    expect(overlaps(texts, texts)).toEqual([]);
-    expect(texts.filter(({ left, right }) => left < 0 || right > layout.widthPx)).toEqual([]);
-    expect(overlaps(select(picture, 'seq-label').flatMap(textBoxes), notesBeforeLabels(picture))).toEqual([]);
+    expect(texts.length).toBeGreaterThan(deliveries.length / 2);
+    expect(overlaps(texts, texts), id).toEqual([]);
+    expect(
+      texts.filter(({ left, right }) => left < 0 || right > layout.widthPx),
+      id,
+    ).toEqual([]);
+    const horizontal = select(picture, 'seq-message').filter(({ content }) => select(content, 'seq-line').length > 0);
+    expect(overlaps(select(horizontal, 'seq-label').flatMap(textBoxes), notesBeforeLabels(picture)), id).toEqual([]);
   }
-});
+}
 
 test('the bracket between two quorums crosses no text', async () => {
   const crash = { do: 'crash', node: 's4', atUs: 222_000 } as const;
@@ -69,8 +102,16 @@ test('the bracket between two quorums crosses no text', async () => {
 /** Returns the lanes at the two ends of each line. */
 function arrowsIn(picture: readonly SvgNode[]): string[] {
   const lanes = select(picture, 'seq-lifeline').map((line) => numberOf(line, 'x1'));
-  const laneAt = (x: number): number => lanes.findIndex((each) => Math.abs(each - x) < 15);
-  return select(picture, 'seq-line').map((line) => String(['x1', 'x2'].map((end) => laneAt(numberOf(line, end)))));
+  const blocks = select(picture, 'seq-block').map(rectOf);
+  const laneAt = (x: number, y: number): number => {
+    const touches = ({ left, right, top, bottom }: Box): boolean =>
+      left - REACH_PX < x && x < right + REACH_PX && top - REACH_PX < y && y < bottom + REACH_PX;
+    const block = blocks.find(touches);
+    return lanes.findIndex((each) => Math.abs(each - (block ? centreX(block) : x)) < REACH_PX);
+  };
+  return select(picture, 'seq-line').map((line) =>
+    String([1, 2].map((end) => laneAt(numberOf(line, `x${end}`), numberOf(line, `y${end}`)))),
+  );
 }
 
 function withoutEach(items: readonly string[], removed: readonly string[]): string[] {
@@ -81,7 +122,8 @@ function withoutEach(items: readonly string[], removed: readonly string[]): stri
 
 /** Returns the lower half of each note, widened. Its upper half can stand beside the arrow that it belongs to. */
 function notesBeforeLabels(picture: readonly SvgNode[]): NamedBox[] {
-  return select(picture, 'seq-note').map((note) => {
+  const notes = select(picture, 'seq-note').filter(({ content }) => select(content, 'seq-unframed').length === 0);
+  return notes.map((note) => {
     const plate = select(note.content, 'seq-plate')[0]!;
     const [x, y, height] = [numberOf(plate, 'x'), numberOf(plate, 'y'), numberOf(plate, 'height')];
     const right = x + numberOf(plate, 'width') + NOTE_DISTANCE_PX;

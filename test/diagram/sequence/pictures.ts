@@ -4,6 +4,7 @@ import { sceneOf } from '../../../src/diagram/content/scene-of';
 import { sequenceDiagramOf } from '../../../src/diagram/content/sequence/diagram';
 import type { SequencePart } from '../../../src/diagram/content/sequence/selection';
 import type { SvgNode } from '../../../src/diagram/sequence/draw/svg-node';
+import type { Box } from '../../../src/diagram/sequence/layout/metrics';
 import { layOutSequence } from '../../../src/diagram/sequence/layout/plan';
 import type { SequenceLayout } from '../../../src/diagram/sequence/layout/plan';
 import { ownersOf } from '../../../src/diagram/structure/part';
@@ -44,4 +45,9 @@ export function textOf({ content }: SvgNode): string {
 
 export function numberOf({ attributes }: SvgNode, name: string): number {
   return Number(attributes[name]);
+}
+
+export function rectOf(rect: SvgNode): Box {
+  const [left, top] = [numberOf(rect, 'x'), numberOf(rect, 'y')];
+  return { left, top, right: left + numberOf(rect, 'width'), bottom: top + numberOf(rect, 'height') };
 }

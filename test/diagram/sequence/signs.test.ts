@@ -50,12 +50,12 @@ describe('votes', () => {
 
 describe('a list', () => {
   test('keeps its order and its length', () => {
-    expect(listsIn(endingOf('chat-lamport-clocks'))).toContain('2 more | pizza 5 | sushi 5');
+    expect(listsIn(endingOf('chat-lamport-clocks'))).toContain('lunch? 1 | yes! 3 | pizza 5 | sushi 5');
     expect(listsIn(endingOf('timeout-short'))).toContain('e-mail 1 | e-mail 1');
   });
 
   test('explains its first hollow entry', () => {
-    const captions = select(endingOf('follower-catches-up'), 'seq-caption').map(textOf);
+    const captions = select(endingOf('commit-remote-write'), 'seq-caption').map(textOf);
     expect(captions.filter((text) => text === '(in memory)')).toHaveLength(1);
   });
 

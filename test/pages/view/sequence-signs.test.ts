@@ -77,17 +77,15 @@ test('the ending of a comparison does not highlight the last response', async ()
   await expect.poll(() => failure.locator('.seq-message').last().getAttribute('class')).not.toContain('highlighted');
 });
 
-test('the bar of a leader does not cover its pause', async () => {
+test('the block of a leader does not cover its pause', async () => {
   await openEnding('lease-expires-fenced', LARGE);
   await showSequence();
-  const topmost = await inSequence('.seq-outage-label')
-    .first()
-    .evaluate((label) => {
-      label.scrollIntoView({ block: 'center' });
-      const { x, y, width, height } = label.getBoundingClientRect();
-      return (label.getRootNode() as ShadowRoot).elementFromPoint(x + width / 2, y + height / 2)?.textContent;
-    });
-  expect(topmost).toBe('paused');
+  const topmost = await inSequence('.seq-block.seq-outage').evaluate((pause) => {
+    pause.scrollIntoView({ block: 'center' });
+    const { x, y, width, height } = pause.getBoundingClientRect();
+    return (pause.getRootNode() as ShadowRoot).elementFromPoint(x + width / 2, y + 0.75 * height)?.classList.value;
+  });
+  expect(topmost).toBe('seq-block seq-outage');
 });
 
 test('a first visit keeps its lanes and colours, and has no line of the future', async () => {

@@ -23,8 +23,13 @@ export const pictureStyles = css`
     stroke-width: 3px;
     stroke-linejoin: round;
   }
+  .sequence .seq-label.seq-crossed {
+    stroke-width: 6px;
+  }
   .sequence .seq-name,
   .sequence text.seq-reading,
+  .sequence text.seq-block-name,
+  .sequence text.seq-point,
   .sequence text.seq-wall-title,
   .sequence text.seq-changed {
     font-weight: 600;
@@ -44,13 +49,18 @@ export const pictureStyles = css`
   }
   .sequence .seq-lifeline,
   .sequence .seq-bar,
+  .sequence .seq-block,
   .sequence .seq-tab,
   .sequence .seq-plate {
     --rule: color-mix(in srgb, var(--ink) 50%, var(--paper));
     stroke: var(--hue, var(--rule));
   }
-  .sequence .seq-bar {
+  .sequence .seq-bar,
+  .sequence .seq-block.seq-narrow {
     fill: color-mix(in srgb, var(--ink) 16%, var(--paper));
+  }
+  .sequence .seq-operation {
+    fill: var(--hue-tint, var(--paper));
   }
   .sequence .seq-destroyed {
     stroke: var(--lost);
@@ -65,12 +75,14 @@ export const pictureStyles = css`
   .sequence .seq-line.response {
     stroke-dasharray: 4 3;
   }
-  .sequence .seq-arrowhead {
+  .sequence .seq-arrowhead,
+  .sequence .seq-departure {
     fill: var(--hue, var(--message));
   }
   .sequence .seq-line.protocol,
   .sequence .seq-open-head.protocol,
   .sequence .seq-arrowhead.protocol,
+  .sequence .seq-departure.protocol,
   .sequence .seq-envelope.protocol,
   .sequence .seq-tick.protocol {
     --hue: var(--ink);
@@ -89,7 +101,12 @@ export const pictureStyles = css`
   .sequence .seq-plate {
     fill: var(--paper);
   }
+  .sequence rect.seq-point {
+    stroke: var(--ink);
+  }
   .sequence .seq-tab,
+  .sequence .seq-block,
+  .sequence .seq-block-plate,
   .sequence rect.seq-wait {
     fill: color-mix(in srgb, var(--ink) 6%, var(--paper));
   }
@@ -156,6 +173,12 @@ export const pictureStyles = css`
   .sequence .seq-wall-title {
     --hue-text: color-mix(in srgb, var(--warn) 60%, var(--ink));
   }
+  .sequence .seq-minor {
+    fill: var(--paper);
+  }
+  .sequence .seq-timer {
+    stroke-dasharray: 3 3;
+  }
   .sequence .seq-outage {
     fill: color-mix(in srgb, var(--warn) 14%, var(--paper));
     stroke: var(--warn);
@@ -212,8 +235,13 @@ export const pictureStyles = css`
     stroke-width: 1.3;
   }
   .sequence rect.seq-lit,
+  .sequence .seq-outage.seq-lit,
   .sequence .seq-entry.seq-lit {
     fill: var(--highlight);
+  }
+  .sequence rect.seq-unframed {
+    fill: none;
+    stroke: none;
   }
   .sequence .seq-label.seq-lit {
     stroke: var(--highlight);

@@ -1,5 +1,5 @@
 /** Collects the statements of a sequence diagram, from top to bottom. */
-import { shownSentence, lookOfSentence } from '../result/sentence';
+import { backgroundOf } from '../colours/background';
 import { wholePeriodsOf } from '../periods';
 import { storyRange } from '../range';
 import { ringedEvent } from '../result/ring-event';
@@ -17,7 +17,7 @@ import { withEffectOrder } from './messages/effect-order';
 import { factsOf } from './notes/facts';
 import { headsOf } from './heads';
 import { laneNotes } from './notes/lane-notes';
-import { linesShowing, sentenceNote, withPinnedNotes } from './notes/margin-notes';
+import { sentenceNote, withPinnedNotes } from './notes/margin-notes';
 import type { PinnedText } from './notes/margin-notes';
 import { messageEntry } from './order/message-entries';
 import { sortEntries } from './order/order';
@@ -28,7 +28,12 @@ import { networkNotes, waitNotes } from './notes/shared-notes';
 import { withSigns } from './view/sign-notes';
 import type { Walls } from './view/sign-notes';
 import { statementsOf } from './order/split-messages';
-import { isLine } from './statements';
+import { blockEdges, blockPeriods } from './order/block-edges';
+import { sortWithSlopes } from './order/slopes';
+import { ringOf } from './ring';
+import { withAdjacentBroadcasts } from './view/broadcasts';
+import { pointEntries } from './view/operations';
+import { withMergedFlushes, withoutRepeatedNames } from './view/repeated-lists';
 import type { SequenceContent, Statement } from './statements';
 
 interface ViewFacts extends Pick<RunFacts, 'splitSends'> {
@@ -36,7 +41,11 @@ interface ViewFacts extends Pick<RunFacts, 'splitSends'> {
   readonly walls?: Walls | undefined;
   /** The frame of the whole story, if the future is hidden. */
   readonly whole?: TextFrame | undefined;
+  /** The messages that slope in that story. */
+  readonly slopedSends?: ReadonlySet<number> | undefined;
 }
+
+type Body = Pick<SequenceContent, 'statements' | 'background'>;
 
 /** An export passes `notes`, and also gets the title and the sentence. A view shows all three outside the diagram. */
 export function contentOf(
@@ -44,66 +53,90 @@ export function contentOf(
   isStory: boolean,
   notes?: readonly PinnedText[],
   clockText?: ClockText,
-  { splitSends, walls, whole = frame }: ViewFacts = {},
+  view: ViewFacts = {},
 ): SequenceContent {
   const heads = headsOf(frame);
   if (frame.events.length === 0 || heads.length === 0) return { title: '', heads, statements: [], ring: undefined };
-  const derivedStatements = (): readonly Statement[] => {
-    // User code has no notes that say where a delay starts.
-    const splitsDelays = frame.scene.info.header.show?.labelsOperations === true;
-    const rows = sortEntries(entriesOf(frame, isStory, clockText, whole), {
-      ...runFactsOf(frame),
-      splitSends,
-      splitsDelays,
-    });
-    const sorted = statementsOf(frame, rows);
-    return withEffectOrder(frame, walls === undefined ? sorted : withSigns(frame, sorted, walls));
+  const derivedBody = (): Body => {
+    const entries = entriesOf(frame, isStory, clockText, view);
+    return view.walls === undefined
+      ? { statements: exportedStatements(frame, entries) }
+      : viewBody(frame, entries, view.walls, view);
   };
-  const statements = authoredStatements(frame, notes !== undefined) ?? derivedStatements();
-  const ring = ringOf(frame, statements, walls !== undefined);
-  if (notes === undefined) return withResultLabel(frame, { title: '', heads, statements, ring });
+  const authored = authoredStatements(frame, notes !== undefined);
+  const body: Body = authored === undefined ? derivedBody() : { statements: authored };
+  const { statements } = body;
+  const ring = ringOf(frame, statements, view.walls !== undefined);
+  if (notes === undefined) return withResultLabel(frame, { ...body, title: '', heads, ring });
   const annotated = withPinnedNotes(frame, withReminders(statements), notes);
   return { title: titleOf(frame.scene.info), heads, statements: [...annotated, ...sentenceNote(frame, isStory)], ring };
 }
 
-function entriesOf(frame: TextFrame, isStory: boolean, clockText: ClockText | undefined, whole: TextFrame): Entry[] {
+function exportedStatements(frame: TextFrame, entries: readonly Entry[]): readonly Statement[] {
+  return withEffectOrder(frame, statementsOf(frame, sortEntries(entries, runFactsOf(frame))));
+}
+
+function viewBody(frame: TextFrame, entries: readonly Entry[], walls: Walls, view: ViewFacts): Body {
+  const { scene } = frame;
+  const facts = { ...runFactsOf(frame), splitSends: view.splitSends };
+  const background = backgroundOf(frame, [], storedEvents(frame, entries));
+  // The calls of a span trace are nested in bars, which a slope would cross.
+  const selectsSlopes = view.slopedSends === undefined && scene.explanation === undefined;
+  const { rows, slopedSends } = selectsSlopes
+    ? sortWithSlopes(frame, entries, facts, background)
+    : { rows: sortEntries(entries, facts), slopedSends: view.slopedSends };
+  const signed = withSigns(frame, statementsOf(frame, rows, slopedSends), walls);
+  const merged = withMergedFlushes(withAdjacentBroadcasts(scene, signed), ringedEvent(view.whole ?? frame));
+  return { background, statements: withEffectOrder(frame, isUserCode(frame) ? merged : withoutRepeatedNames(merged)) };
+}
+
+/** Returns the events that store a value or start a lasting state. */
+function storedEvents({ from }: TextFrame, entries: readonly Entry[]): number[] {
+  return entries
+    .flatMap(({ statement }) => (statement.is === 'note' ? (statement.valueEvent ?? []) : []))
+    .filter((event) => event >= from);
+}
+
+function entriesOf(
+  frame: TextFrame,
+  isStory: boolean,
+  clockText: ClockText | undefined,
+  { walls, whole = frame }: ViewFacts,
+): Entry[] {
+  const isInView = walls !== undefined;
   const range = storyRange(frame.axis);
   const periods = nodesIn(frame).flatMap((node) => wholePeriodsOf(frame.scene, range, node));
-  const messages = messageLines(frame, whole, clockText);
-  const notes = laneNotes(frame, factsOf({ frame, range, periods, messages, isStory, clockText, whole }));
+  const blocks = isInView ? blockPeriods(periods) : undefined;
+  const messages = messageLines(frame, whole, isInView, clockText);
+  const notes = [
+    ...laneNotes(frame, factsOf({ frame, range, periods, blocks, messages, isStory, clockText, whole }), isInView),
+    ...(blocks === undefined ? [] : blockEdges(frame, range, periods, blocks)),
+  ];
   const noted = new Set(notes.flatMap(({ statement }) => statement.events));
+  // Mermaid has no blocks, so an export shows its periods as bars and backgrounds.
+  const exported = isInView ? [] : periods;
   return [
     ...messages.map((line) => messageEntry(frame, line, noted)),
     ...notes,
     ...networkNotes(frame),
     ...(isStory ? waitNotes(frame, periods) : []),
-    ...barEdges(frame, periods),
+    ...(isStory && isInView ? pointEntries(frame) : []),
+    ...barEdges(frame, exported),
     ...partitionEdges(frame),
-    ...outageEdges(frame, periods),
+    ...outageEdges(frame, exported),
   ];
 }
 
-function runFactsOf({ lanes, scene }: TextFrame): RunFacts {
+function runFactsOf(frame: TextFrame): RunFacts {
+  const { lanes, scene } = frame;
   return {
+    // User code has no notes that say where a delay starts.
+    splitsDelays: isUserCode(frame),
     isClientLane: (lane) => scene.columns.nodes[nodeAt(lanes, lane)]!.role === 'client',
     isTimed: ({ place: { event } }) => isTimed(scene) && (event === NO_EVENT || hasTime(scene, event)),
   };
 }
 
-function ringOf(frame: TextFrame, statements: readonly Statement[], isOneBox: boolean): SequenceContent['ring'] {
-  const event = ringedEvent(frame);
-  const all = statements.filter(isLine);
-  const showing = linesShowing(frame, all, event);
-  // A clock reading has the events of the note beside it.
-  const results = showing.filter(
-    (line) => line.is === 'arrow' || line.sign?.is !== 'reading' || line.sign.event === event,
-  );
-  const lines = results.length > 0 ? results : showing;
-  if (lines.length === 0) return undefined;
-  // One box around distant lines would cross the lines between them.
-  const isAdjacent = all.indexOf(lines.at(-1)!) - all.indexOf(lines[0]!) < showing.length;
-  return {
-    lines: isOneBox && !isAdjacent ? lines.slice(-1) : lines,
-    look: lookOfSentence(shownSentence(frame.scene)!),
-  };
+function isUserCode({ scene }: TextFrame): boolean {
+  return scene.info.header.show?.labelsOperations === true;
 }

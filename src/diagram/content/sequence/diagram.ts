@@ -14,17 +14,18 @@ import { clockTextOf } from './clocks';
 import { contentOf } from './content';
 import { frameOf } from './frame';
 import { withSpanFacts } from './messages/span-lines';
-import { outageLines } from './outages';
 import { plainName } from './plain-text';
 import type { Head, SequenceDiagram } from './rows';
 import { selectEvents } from './selection';
 import type { SequencePart } from './selection';
 import { isLine } from './statements';
 import type { SequenceContent } from './statements';
+import { blocksOf } from './view/linked-rows';
+import { operationBars } from './view/operations';
 import { bandsOf, barsOf, wallRanges } from './view/row-ranges';
 import { wallsOf } from './view/sign-notes';
 import { resultOf } from './view/signs';
-import { countsOf, rowsOf } from './view/view-rows';
+import { countsOf, ringedListsOf, rowsOf } from './view/view-rows';
 import type { RowFacts } from './view/view-rows';
 import { alignedWith, mergedLinesOf, wholeStoryOf } from './view/whole-story';
 import type { WholeRun } from './view/whole-story';
@@ -61,20 +62,33 @@ export function sequenceDiagramOf(scene: Scene, options: SequencePart, wholeRun?
   const own = contentOf(frame, story, undefined, clockText, {
     walls,
     splitSends: whole?.splitSends,
+    slopedSends: whole?.slopedSends,
     whole: whole?.frame,
   });
   const aligned = whole ? alignedWith(whole, own) : own;
   const content = calls ? withSpanFacts(aligned, scene.columns, calls) : aligned;
-  const facts: RowFacts = { walls, counts: countsOf(whole?.frame ?? frame), run: wholeRun?.scene ?? scene };
+  const facts: RowFacts = {
+    walls,
+    counts: countsOf(whole?.frame ?? frame),
+    run: wholeRun?.scene ?? scene,
+    ringedLists: ringedListsOf(whole?.content ?? content),
+  };
   const { statements } = content;
+  const wholeRows = whole && rowsOf(whole.frame, whole.content, facts);
+  const rows = rowsOf(
+    frame,
+    content,
+    facts,
+    wholeRows && { rows: wholeRows, indices: mergedLinesOf(content, whole).indices },
+  );
   return {
     heads: headsOf(frame, whole?.content ?? content, facts.run),
     hasPresentHeads: scene.info.header.seed !== undefined && scene.info.comparison === undefined,
-    rows: rowsOf(frame, content, facts, whole && mergedLinesOf(content, whole).indices),
-    whole: whole && rowsOf(whole.frame, whole.content, facts),
+    rows,
+    whole: wholeRows,
     isOpenEnded: whole === undefined && isFutureHidden(scene.seenBy),
-    bars: barsOf(statements),
-    outages: outageLines(statements),
+    bars: [...barsOf(statements), ...operationBars(frame, statements)],
+    blocks: blocksOf(rows),
     bands: bandsOf(statements),
     walls: wallRanges(frame, statements.filter(isLine), walls),
     result: resultOf(frame, content),

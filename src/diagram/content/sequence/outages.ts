@@ -1,5 +1,5 @@
 /**
- * Shows which lane an outage is about. The view marks the lane itself. Mermaid has no statement for that, so an export
+ * Shows which lane an outage is about. The view draws a block on the lane. Mermaid has no statement for that, so an export
  * has a background, which also covers the nodes that are up, and repeats the state in a note: “still down”.
  */
 import { isLine } from './statements';
@@ -10,26 +10,6 @@ const REMINDERS = { down: 'still down', paused: 'still paused', waits: 'still wa
 const REMINDER_INTERVAL = 10;
 /** An outage that outlasts the diagram has a final note, if the previous one is this many lines above. */
 const MIN_FINAL_DISTANCE = 3;
-
-/** An outage from one line to another, as indices among the lines. `to` is exclusive. */
-interface OutageLines extends Outage {
-  readonly from: number;
-  readonly to: number;
-}
-
-export function outageLines(statements: readonly Statement[]): OutageLines[] {
-  const starts = new Map<Outage, number>();
-  const outages: OutageLines[] = [];
-  let lineCount = 0;
-  for (const statement of statements) {
-    if (isLine(statement)) lineCount++;
-    const outage = outageOf(statement);
-    if (outage === undefined) continue;
-    if (statement.is === 'open') starts.set(outage, lineCount);
-    else outages.push({ ...outage, from: starts.get(outage)!, to: lineCount });
-  }
-  return outages.filter(({ from, to }) => from < to);
-}
 
 export function withReminders(statements: readonly Statement[]): Statement[] {
   const lastLine = statements.findLast(isLine);
@@ -73,7 +53,7 @@ function outageOf(statement: Statement): Outage | undefined {
   return statement.band.look === 'partition' ? undefined : statement.band;
 }
 
-export function endsOutage(statement: Statement): boolean {
+function endsOutage(statement: Statement): boolean {
   return statement.is === 'close' && outageOf(statement)?.isOngoing === false;
 }
 

@@ -4,6 +4,7 @@ import type { Look } from '../../../trace/figures/data';
 import type { QuorumRow } from '../../../trace/quorums/quorum-row';
 import type { ServiceColour } from '../../../trace/span-report/service-colours';
 import type { HeadFacts } from '../heads/head-facts';
+import type { Period } from '../tracks/track';
 
 export interface SequenceDiagram {
   readonly heads: readonly Head[];
@@ -15,7 +16,8 @@ export interface SequenceDiagram {
   /** True if later steps add rows that are not known yet. */
   readonly isOpenEnded: boolean;
   readonly bars: readonly Bar[];
-  readonly outages: readonly (RowRange & { readonly lane: number; readonly look: 'down' | 'paused' | 'waits' })[];
+  /** In the order of their starts. */
+  readonly blocks: readonly Block[];
   /** The partitions that no wall shows. */
   readonly bands: readonly RowRange[];
   readonly walls: readonly (RowRange & Wall)[];
@@ -38,6 +40,31 @@ export interface Bar extends RowRange {
   readonly lane: number;
   /** The number of bars beneath it. */
   readonly depth: number;
+  /** Set for a client's operation: its colour class. */
+  readonly colour?: string;
+}
+
+/** A period of one lane. Each of its edges is a row. */
+export interface Block {
+  readonly lane: number;
+  readonly kind: Period['kind'];
+  readonly isMinor: boolean;
+  /** The number of blocks around its start. */
+  readonly depth: number;
+  readonly start: number;
+  /** Undefined if it outlasts the rows. */
+  readonly end: number | undefined;
+}
+
+export interface BlockEdgeSign {
+  /** Both edges of a block have the same id, at every step. */
+  readonly id: string;
+  readonly side: 'start' | 'end';
+  readonly kind: Period['kind'];
+  readonly isMinor: boolean;
+  readonly name: string;
+  /** The event whose handler starts or ends the period. */
+  readonly trigger: number;
 }
 
 /** A loop, or one branch of an author's block. The branches of a block have the same `frame`. */
@@ -77,6 +104,10 @@ interface RowBase {
   readonly branches: readonly Branch[];
   readonly isRinged: boolean;
   readonly hasFailed: boolean;
+  /** The lanes that have a block at this row. */
+  readonly blockLanes: readonly number[];
+  /** The same in the whole story. A text keeps clear of these, so that it stays in place when a timer's block appears. */
+  readonly reservedLanes?: readonly number[] | undefined;
 }
 
 export interface ArrowRow extends RowBase {
@@ -91,11 +122,26 @@ export interface ArrowRow extends RowBase {
   readonly wall?: number | undefined;
   /** The text beyond the end: “lost”, or the votes so far. */
   readonly remark?: string | undefined;
+  /** Set if it slopes: the row of its send. Its own row is that of its arrival. */
+  readonly departure?: number | undefined;
+  /** True if an arrow of the same broadcast directly above it has its label. */
+  readonly sharesLabel?: boolean;
 }
 
 export interface NoteRow extends RowBase {
   readonly is: 'note';
-  readonly look: 'plain' | 'result' | 'reading' | 'clock' | 'wall' | 'network' | 'wait' | 'destroyed';
+  readonly look:
+    | 'plain'
+    | 'result'
+    | 'reading'
+    | 'clock'
+    | 'wall'
+    | 'network'
+    | 'wait'
+    | 'destroyed'
+    | 'edge'
+    | 'departure'
+    | 'point';
   /** A lane, or the position of a wall. */
   readonly position: number;
   /** An author's note can extend to a later lane. */
@@ -105,6 +151,13 @@ export interface NoteRow extends RowBase {
   /** True if it is the state that the arrow above it leaves. It may then stand beside the arrowhead. */
   readonly isEffect: boolean;
   readonly votes?: Votes | undefined;
+  readonly edge?: BlockEdgeSign | undefined;
+  /** The row of the arrow whose arrival is this edge. */
+  readonly arrival?: number | undefined;
+  /** True if it happens at the instant of the note before it, so that both can be level. */
+  readonly isSimultaneous?: boolean;
+  /** The events that cause its facts. The story may hide them. */
+  readonly sources?: readonly number[] | undefined;
   /** The changed lists, below the paragraphs. */
   readonly lists: readonly EntryList[];
 }

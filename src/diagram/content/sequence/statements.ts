@@ -1,6 +1,6 @@
 /** The content of a sequence diagram, before its texts are wrapped and escaped. A lane is an index from the left. */
 import type { ValueChange } from '../values';
-import type { Votes } from './rows';
+import type { BlockEdgeSign, Votes } from './rows';
 import type { Position } from '../../structure/positions';
 import type { ArrowStyle, NotePlace } from '../../../trace/authored';
 
@@ -33,6 +33,8 @@ export interface Arrow extends Line {
   readonly loss?: { readonly label: string; readonly hasReason: boolean };
   /** In the view: the text beside the cross. */
   readonly remark?: string;
+  /** In the view: true if it starts at the row of its departure. */
+  readonly isSloped?: boolean;
   readonly isResponse: boolean;
   readonly fate: 'delivered' | 'lost' | 'unknown';
   /** The head that the author of a diagram chose for a delivered message. */
@@ -50,6 +52,10 @@ export interface Note extends Line {
   readonly side?: NotePlace['side'];
   /** The event that stores the last value of the note. */
   readonly valueEvent?: number | undefined;
+  /** The events that cause its facts. The story may hide them. */
+  readonly sources?: readonly number[];
+  /** The time of a note on a lane. It is -Infinity for an initial state. */
+  readonly us?: number | undefined;
   /** True for the label of the result. */
   readonly isResult?: boolean;
   /** Set if the note has votes, clock readings or lists. The view draws each part as a note with its `sign`. */
@@ -62,6 +68,8 @@ export interface Note extends Line {
 export interface ChangedList {
   /** '' if an earlier note or paragraph has named the list. */
   readonly name: string;
+  /** True if its note has another state above it. */
+  readonly followsState?: boolean;
   /** Its boxes are only the entries. */
   readonly change: ValueChange;
   /** The same in words. */
@@ -72,7 +80,10 @@ export type NotePart = Pick<Note, 'paragraphs' | 'sign' | 'lists'>;
 
 export type NoteSign =
   | { readonly is: 'reading'; readonly event: number; readonly hasDial: boolean }
-  | ({ readonly is: 'votes' } & Votes);
+  | ({ readonly is: 'votes' } & Votes)
+  | ({ readonly is: 'edge'; readonly event: number } & BlockEdgeSign)
+  /** The event is the send of a sloped message, or the invocation of the operation that has this linearization point. */
+  | { readonly is: 'departure' | 'point'; readonly event: number };
 
 /** The start or the end of an activation bar. */
 export interface BarEdge {
@@ -121,6 +132,8 @@ export interface SequenceContent {
   readonly statements: readonly Statement[];
   /** Further lines that only reserve their width. */
   readonly spacers?: readonly (Arrow | Note)[];
+  /** In the view: the events that an ending draws in gray. */
+  readonly background?: ReadonlySet<number> | undefined;
   readonly ring:
     | { readonly lines: readonly (Arrow | Note)[]; readonly look: 'failure' | 'remedy' | 'outcome' }
     | undefined;
@@ -128,4 +141,15 @@ export interface SequenceContent {
 
 export function isLine(statement: Statement): statement is Arrow | Note {
   return statement.is === 'arrow' || statement.is === 'note';
+}
+
+/** Whether a line only marks a position: the start of a slope, or the edge of a block without its name. */
+export function isMarker(line: Arrow | Note): boolean {
+  return (
+    line.is === 'note' && line.paragraphs.length === 0 && (line.sign?.is === 'edge' || line.sign?.is === 'departure')
+  );
+}
+
+export function touchesLane(line: Arrow | Note, lane: number): boolean {
+  return line.is === 'arrow' ? line.from === lane || line.to === lane : line.lane === lane;
 }

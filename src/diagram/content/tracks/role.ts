@@ -70,6 +70,7 @@ function periodAt(scene: Scene, axis: RowAxis, changes: Changes, k: number): Per
     to: k + 1 < changes.length ? changes.event(k + 1) : -1,
     lines: [...(isName ? phrase.split(', ') : [name]), ...round],
     hasDuration: false,
+    isMinor: look !== 'leads',
     replaces: isName ? said : undefined,
   };
 }

@@ -28,6 +28,8 @@ export interface Period {
   /** The name, and further lines. */
   readonly lines: readonly string[];
   readonly hasDuration: boolean;
+  /** True for a role that does not lead, such as a candidate. */
+  readonly isMinor?: boolean;
   /** The event whose label the name replaces. */
   readonly replaces?: number | undefined;
 }

@@ -4,13 +4,13 @@ import { CROSS, ENVELOPE, arrowHead } from '../../frame/glyphs';
 import { interpolate } from '../../past/instant';
 import { ARC, centreX, moved } from '../layout/metrics';
 import type { SequenceLayout } from '../layout/plan';
-import { shapeOf } from '../layout/row-shapes';
+import { shapeOf, sideOf } from '../layout/row-shapes';
 import type { Travel } from '../motion';
-import { BAR_PX } from './periods';
+import { BAR_PX } from '../layout/block-boxes';
 import { glyphAt, node, textIn } from './svg-node';
 import type { SvgNode } from './svg-node';
 
-const HEAD_PX = 9;
+export const HEAD_PX = 9;
 /** The control points of a cubic curve lie this far out, so that the curve has the width of an arc. */
 const ARC_CONTROL_PX = Math.floor(((ARC.widthPx - BAR_PX / 2) * 4) / 3);
 
@@ -34,14 +34,17 @@ export function drawArrow(
     const [controlX, endY] = [startX + ARC_CONTROL_PX, y + point.y];
     return node('path', className, { d: `M${startX} ${y}C${controlX} ${y} ${controlX} ${endY} ${x} ${endY}` });
   };
-  const labelOf = (look: string, label = text): SvgNode => textIn(`seq-label ${look}`, moved(label, 0, y));
+  // A wider halo interrupts a slope that passes behind the label.
+  const halo = layout.shapes[k]!.isCrossed === true ? 'seq-crossed' : '';
+  const labelOf = (look: string, label = text): SvgNode[] =>
+    label.lines.length === 0 ? [] : [textIn(`seq-label ${look} ${halo}`, moved(label, 0, y))];
 
   const isCrossed = row.end === 'cross' || row.head === 'cross';
   const colour = isCrossed ? 'faulty' : row.colour;
   const look = emphasis === 'muted' ? emphasis : `${colour} ${emphasis}`;
   const hasTip = row.end === 'head' && row.head !== 'none' && row.head !== 'open';
   const still = [
-    labelOf(look),
+    ...labelOf(look),
     lineTo(hasTip ? endX - direction * (HEAD_PX - 2) : endX, look),
     ...endSign(row, look, direction, endX, y + point.y),
     ...(row.head === 'both' ? endSign(row, look, isArc ? -1 : -direction, startX, y) : []),
@@ -57,12 +60,15 @@ export function drawArrow(
   if (travel.kind === 'passes') return [...still, envelope];
   // A new label appears when the envelope passes its centre.
   const hasLabel = rest !== undefined || (x - centreX(text)) * direction >= 0;
-  const label = hasLabel ? [labelOf(`${row.colour} ${emphasis}`, rest?.text)] : [];
+  const label = hasLabel ? labelOf(`${row.colour} ${emphasis}`, rest?.text) : [];
   return [...label, lineTo(x, row.colour), envelope];
 }
 
 /** Returns the x at which the arrow of a row touches one side of a lane. A bar starts at the row before its first one. */
 function edgeOf({ diagram, lanes }: SequenceLayout, row: number, lane: number, side: number): number {
+  const own = diagram.rows[row]!;
+  if (own.blockLanes.includes(lane))
+    return lanes.blocks.length > 0 ? sideOf(own, lane, side, lanes) : lanes.xOf(lane) + (side * BAR_PX) / 2;
   const depth = diagram.bars.findLast((bar) => bar.lane === lane && bar.from - 1 <= row && row < bar.to)?.depth;
   if (depth === undefined) return lanes.xOf(lane);
   return lanes.xOf(lane) + ((side < 0 ? -1 : depth + 1) * BAR_PX) / 2;

@@ -41,7 +41,7 @@ function presentSubtitle({ lanes }: SequenceLayout, lane: number, name: string, 
   const leftPx = (lane === 0 ? 2 : 1) * (x - lanes.xOf(lane - 1));
   const rightPx = (lane === lanes.count - 1 ? 2 : 1) * (lanes.xOf(lane + 1) - x);
   const fits = fitsIn(Math.min(leftPx, rightPx) - SUBTITLE_GAP_PX);
-  // A bar in this diagram has no text, so the role has priority over its round.
+  // The name of a block can scroll out of view, so the role has priority over its round.
   const hasRound = fits(headSubtitle(facts, name, () => true));
   return headSubtitle(hasRound ? facts : { ...facts, round: '' }, name, fits);
 }

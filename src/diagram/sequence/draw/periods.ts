@@ -1,11 +1,11 @@
 /** Draws what extends over several rows: lifelines, bars, partitions and frames. */
+import { BAR_PX } from '../layout/block-boxes';
 import { boxAt, centreY, moved, padded } from '../layout/metrics';
 import type { Box } from '../layout/metrics';
 import type { SequenceLayout } from '../layout/plan';
 import { node, rect, textIn } from './svg-node';
 import type { SvgNode } from './svg-node';
 
-export const BAR_PX = 10;
 /** The background of a partition extends this far beyond the outer lanes. */
 const BAND_PAD_PX = 14;
 
@@ -27,9 +27,10 @@ export function drawLifelines({ diagram, headsPx, heightPx, lanes }: SequenceLay
 }
 
 export function drawBars(layout: SequenceLayout): SvgNode[] {
-  return layout.diagram.bars.map(({ depth, lane, from, to }) => {
+  return layout.diagram.bars.map(({ colour, depth, lane, from, to }) => {
     const [x, top] = [layout.lanes.xOf(lane) + (depth * BAR_PX) / 2, yAfter(layout, from - 1)];
-    return rect('seq-bar', boxAt(x, top, BAR_PX, yAfter(layout, to - 1) - top));
+    const box = boxAt(x, top, BAR_PX, yAfter(layout, to - 1) - top);
+    return colour === undefined ? rect('seq-bar', box) : rect(`seq-bar seq-operation ${colour}`, box, BAR_PX / 2);
   });
 }
 

@@ -10,7 +10,8 @@ import { badgeBox, highlightBox, ringBox } from '../layout/row-boxes';
 import { motionStateOf } from '../motion';
 import type { SequenceMotion } from '../motion';
 import { drawHeads } from './heads';
-import { drawOutages } from './outages';
+import { drawBlocks } from './blocks';
+import { drawSlopeHighlight, drawSlopeLine } from './slopes';
 import { drawBars, drawFrames, drawLifelines, drawTints, drawWalls } from './periods';
 import { drawRow } from './rows';
 import type { Emphasis } from './rows';
@@ -56,6 +57,10 @@ export function drawSequence(layout: SequenceLayout, step: SequenceStep = {}): S
       ? drawRow(layout, k, emphasis, travel)
       : cached(layout, `${k}${emphasis}`, () => drawRow(layout, k, emphasis));
   };
+  const slopeAt = (k: number): SvgNode[] => {
+    if (layout.boxes[k]!.slope === undefined || motion?.hidden.has(k) === true) return [];
+    return drawSlopeLine(layout, k, emphasisOf(k), motion?.travels.get(k));
+  };
   const reach: Reach = {
     firstHidden: Math.min(rows.length, ...(motion?.hidden ?? [])),
     rowCount: rows.findLastIndex((_, k) => motion?.hidden.has(k) !== true) + 1,
@@ -63,12 +68,16 @@ export function drawSequence(layout: SequenceLayout, step: SequenceStep = {}): S
   const reachKey = `${reach.firstHidden} ${reach.rowCount}`;
   const hasRing = result !== undefined && result.lines.every(isShown);
   return [
-    cached(layout, `tints ${reachKey}`, () => group('', drawTints(reachedPart(layout, reach)))),
+    cached(layout, `tints ${reachKey}`, () => drawPeriods(reachedPart(layout, reach))),
     group(
       '',
       marked.flatMap((k) => drawHighlight(layout, k, highlight)),
     ),
     cached(layout, `lanes ${reachKey}`, () => drawLanes(reachedPart(layout, reach), reach)),
+    group(
+      '',
+      rows.flatMap((_, k) => slopeAt(k)),
+    ),
     group(
       'seq-rows',
       rows.map((_, k) => rowAt(k)),
@@ -94,27 +103,39 @@ interface Reach {
 function reachedPart(layout: SequenceLayout, { firstHidden, rowCount }: Reach): SequenceLayout {
   const clipped = <R extends RowRange>(ranges: readonly R[]): R[] =>
     ranges.filter(({ from }) => from < firstHidden).map((range) => ({ ...range, to: Math.min(range.to, rowCount) }));
-  const { bands, bars, outages, walls } = layout.diagram;
+  const { bands, bars, blocks, rows, walls } = layout.diagram;
+  const isReached = (row: number | undefined): boolean => row !== undefined && row < firstHidden;
+  const reachedY = Math.max(layout.headsPx, ...layout.boxes.slice(0, rowCount).map(({ bottom }) => bottom));
   return {
     ...layout,
+    bottom: rowCount === rows.length ? layout.bottom : reachedY,
     frames: layout.frames.filter(({ firstRow }) => firstRow < rowCount),
     diagram: {
       ...layout.diagram,
       bands: clipped(bands),
       bars: clipped(bars),
-      outages: clipped(outages),
+      // The block of a timer would reveal that the timer fires.
+      blocks: blocks
+        .filter(({ end, kind, start }) => isReached(kind === 'timer' ? end : start))
+        .map((block) => (isReached(block.end) ? block : { ...block, end: undefined })),
       walls: clipped(walls),
     },
   };
 }
 
+/** These lie behind the highlights. */
+function drawPeriods(layout: SequenceLayout): SvgNode {
+  return node('g', '', { 'aria-hidden': 'true' }, [
+    ...drawTints(layout),
+    ...drawLifelines(layout),
+    ...drawBlocks(layout),
+  ]);
+}
+
 /** The names of the rows have the same facts in their order, so a screen reader skips this layer. */
 function drawLanes(layout: SequenceLayout, { firstHidden }: Reach): SvgNode {
   return node('g', '', { 'aria-hidden': 'true' }, [
-    ...drawLifelines(layout),
-    // A leader that is paused keeps its role, so the outage is above its bar.
     ...drawBars(layout),
-    ...drawOutages(layout),
     ...drawWalls(layout),
     ...drawOverlaps(layout, firstHidden),
     ...drawFrames(layout),
@@ -124,6 +145,10 @@ function drawLanes(layout: SequenceLayout, { firstHidden }: Reach): SvgNode {
 /** A row with highlighted ticks has no highlight of its own. */
 function drawHighlight(layout: SequenceLayout, k: number, highlight: SequenceHighlight): SvgNode[] {
   const row = layout.diagram.rows[k]!;
+  if (layout.boxes[k]!.slope !== undefined) return drawSlopeHighlight(layout, k);
+  // The highlight of a name leaves the border of its block visible.
+  if (row.is === 'note' && row.look === 'edge' && row.paragraphs.length > 0 && layout.lanes.blocks.length > 0)
+    return [rect('seq-highlight', padded(layout.boxes[k]!, -3, -1), 6)];
   const all = row.is === 'note' ? (row.votes?.ticks ?? []) : [];
   const ticks = all.filter((tick) => highlight.ticks.some(([each, lane]) => each === k && lane === tick.lane));
   if (ticks.length === 0) return [rect('seq-highlight', highlightBox(layout.boxes[k]!), 6)];

@@ -13,6 +13,7 @@ export const ARC = { widthPx: 46, heightPx: 20 } as const;
 const ESTIMATED_EM_PX = 1.08 * FONT_PX;
 /** A longer word is split. */
 const MAX_WORD_EM = 22;
+const MAX_CACHED_TEXTS = 5_000;
 
 export interface Box {
   readonly left: number;
@@ -53,11 +54,19 @@ export function createFont(ruler: Pick<Ruler, 'widthPx'>): Font {
   const widthPx = (text: string): number =>
     text.split(' ').reduce((sum, word) => sum + spacePx + ruler.widthPx(word), -spacePx);
   const widthEm = (text: string): number => widthPx(text) / FONT_PX;
+  // A layout wraps each text for several spreads of the lanes, and each step repeats the layout.
+  const wrapped = new Map<string, WrappedText>();
+  const wrap = (paragraphs: readonly string[], maxPx: number): WrappedText => {
+    const lines = paragraphs.flatMap((text) => breakLines(text, maxPx / FONT_PX, MAX_WORD_EM, widthEm));
+    return { lines, widthPx: Math.ceil(Math.max(0, ...lines.map(widthPx))), heightPx: lines.length * LINE_PX };
+  };
   return {
     widthPx,
     wrap(paragraphs, maxPx) {
-      const lines = paragraphs.flatMap((text) => breakLines(text, maxPx / FONT_PX, MAX_WORD_EM, widthEm));
-      return { lines, widthPx: Math.ceil(Math.max(0, ...lines.map(widthPx))), heightPx: lines.length * LINE_PX };
+      const key = [maxPx, ...paragraphs].join('\n');
+      if (wrapped.size > MAX_CACHED_TEXTS) wrapped.clear();
+      if (!wrapped.has(key)) wrapped.set(key, wrap(paragraphs, maxPx));
+      return wrapped.get(key)!;
     },
   };
 }
@@ -67,7 +76,7 @@ export function boxAt(x: number, top: number, widthPx: number, heightPx: number)
 }
 
 export function labelAt({ heightPx, lines, widthPx }: WrappedText, x: number, top: number): Label {
-  return { ...boxAt(x, top, widthPx, heightPx), lines };
+  return { left: x - widthPx / 2, right: x + widthPx / 2, top, bottom: top + heightPx, lines };
 }
 
 export function moved<B extends Box>(box: B, xPx: number, yPx: number): B {

@@ -1,4 +1,5 @@
 /** Chooses the lanes and one spacing for the whole story, and gives each shown row its place in it. */
+import { firstWhere } from '../../../base/structures/binary-search';
 import type { Row, SequenceDiagram } from '../../content/sequence/rows';
 import { layOutFrames } from './frames';
 import type { BranchFrame } from './frames';
@@ -9,6 +10,8 @@ import { packRows } from './pack-rows';
 import type { PackedRows } from './pack-rows';
 import { besideShapeOf, shapeOf } from './row-shapes';
 import type { Shape } from './row-shapes';
+import { lowered } from './segments';
+import { withSlopes } from './slopes';
 import { spreadLanes } from './spread-lanes';
 import type { Lanes } from './spread-lanes';
 
@@ -20,6 +23,8 @@ const FITTED_SCALE = 11 / 12;
 export const MAX_FITTED_ROWS = 150;
 /** The length of a lifeline below the last row. */
 const TAIL_PX = 4;
+/** The wrapped texts beside blocks add at most about this share to the height of a story. */
+const MAX_BLOCKS_SHARE = 0.35;
 const SCROLLBAR_PX = 16;
 /** The space above and below the texts of the heads. */
 const HEADS_PAD_PX = 15;
@@ -30,11 +35,9 @@ interface Spacing {
   readonly putsBeside: boolean;
 }
 
-/** In the order of preference. */
-const SPACINGS: readonly Spacing[] = [
-  ...[20, 17, 14, 12, 10, 8, 7, 6].map((gapPx) => ({ gapPx, putsBeside: false })),
-  ...[8, 7, 6, 5, 4, 3, 2].map((gapPx) => ({ gapPx, putsBeside: true })),
-];
+/** Each list is in the order of preference, and of decreasing height. */
+const CENTRED: readonly Spacing[] = [20, 17, 14, 12, 10, 8, 7, 6].map((gapPx) => ({ gapPx, putsBeside: false }));
+const BESIDE: readonly Spacing[] = [8, 7, 6, 5, 4, 3, 2].map((gapPx) => ({ gapPx, putsBeside: true }));
 const SCROLLING: Spacing = { gapPx: 7, putsBeside: true };
 /** For a saved or printed picture, whose height has no limit. */
 const UNLIMITED: Spacing = { gapPx: 12, putsBeside: true };
@@ -55,6 +58,12 @@ export interface SequenceLayout extends Plan {
   readonly frames: readonly BranchFrame[];
 }
 
+interface Setup {
+  readonly top: number;
+  readonly fonts: Fonts;
+  readonly allowsBlocks: boolean;
+}
+
 interface Plan extends PackedRows {
   readonly lanes: Lanes;
   readonly shapes: readonly Shape[];
@@ -63,63 +72,84 @@ interface Plan extends PackedRows {
   readonly viewBottom: number;
   /** By how much the whole story exceeds the view at the tightest spacing. Negative if it fits. */
   readonly excessPx: number;
+  /** False if the story fits, possibly at a smaller scale. */
+  readonly scrolls: boolean;
 }
 
 export function layOutSequence(diagram: SequenceDiagram, viewport: Viewport, fonts = ESTIMATED_FONTS): SequenceLayout {
   const headsPx =
     HEADS_PAD_PX + LINE_PX * Math.max(2, ...diagram.heads.map(({ name, subtitles }) => name.length + subtitles.length));
-  const plan = fittedPlan(diagram, viewport, headsPx, fonts);
+  const plan = bestPlan(diagram, viewport, { top: headsPx, fonts, allowsBlocks: true });
   const { widthPx } = plan.lanes;
-  const boxes = plan.shapes.map(({ box, parts, row }, k) => ({
+  const boxes = plan.shapes.map(({ box, parts, row, slope }, k) => ({
     ...moved(box, 0, plan.ys[k]!),
     isNote: row.is === 'note',
+    slope: slope && lowered(slope, plan.ys[k]!),
     parts: parts.map((part) => moved(part, 0, plan.ys[k]!)),
   }));
   const frames = layOutFrames(diagram.rows, boxes, widthPx, fonts);
   return { ...plan, diagram, widthPx, heightPx: Math.max(plan.bottom, plan.viewBottom), headsPx, boxes, frames };
 }
 
+/** Blocks become bars if the story then needs no scrolling. */
+function bestPlan(diagram: SequenceDiagram, viewport: Viewport, setup: Setup): Plan {
+  const plan = fittedPlan(diagram, viewport, setup);
+  const mayFit = plan.lanes.blocks.length > 0 && plan.excessPx <= MAX_BLOCKS_SHARE * plan.viewBottom;
+  if (!plan.scrolls || !mayFit) return plan;
+  const withBars = fittedPlan(diagram, viewport, { ...setup, allowsBlocks: false });
+  return withBars.scrolls ? plan : withBars;
+}
+
 /** A story that is only slightly too high shrinks, so that it needs no scrolling. */
-function fittedPlan(diagram: SequenceDiagram, viewport: Viewport, top: number, fonts: Fonts): Plan {
-  const plan = planRows(diagram, viewport, top, fonts);
+function fittedPlan(diagram: SequenceDiagram, viewport: Viewport, setup: Setup): Plan {
+  const plan = planRows(diagram, viewport, setup);
   const { heightPx = 0, widthPx } = viewport;
   const larger = { widthPx: Math.ceil(widthPx / FITTED_SCALE), heightPx: heightPx / FITTED_SCALE };
   const mayFit = plan.excessPx <= larger.heightPx - heightPx && plan.lanes.widthPx <= larger.widthPx;
   if (plan.excessPx <= 0 || !mayFit) return plan;
-  const shrunk = planRows(diagram, larger, top, fonts);
+  const shrunk = planRows(diagram, larger, setup);
   return shrunk.excessPx <= 0 ? { ...shrunk, excessPx: plan.excessPx } : plan;
 }
 
-function planRows(diagram: SequenceDiagram, viewport: Viewport, top: number, fonts: Fonts): Plan {
+function planRows(diagram: SequenceDiagram, viewport: Viewport, { allowsBlocks, fonts, top }: Setup): Plan {
   const { heads, isOpenEnded, rows: shown, whole } = diagram;
   const rows = whole ?? shown;
-  const lanes = spreadLanes(heads, rows, viewport.widthPx, fonts);
+  const lanes = spreadLanes(heads, rows, viewport.widthPx, fonts, allowsBlocks);
   const packing = { top, widthPx: lanes.widthPx, fonts };
   const centred = rows.map((row) => shapeOf(row, lanes, fonts));
   const beside = centred.map((shape, k) => besideShapeOf(shape, rows[k - 1], lanes) ?? shape);
-  const pack = ({ gapPx, putsBeside }: Spacing): PackedRows =>
-    packRows(putsBeside ? beside : centred, { ...packing, gapPx });
+  const packings = new Map<Spacing, PackedRows>();
+  const pack = (spacing: Spacing): PackedRows => {
+    const { gapPx, putsBeside } = spacing;
+    if (!packings.has(spacing)) packings.set(spacing, packRows(putsBeside ? beside : centred, { ...packing, gapPx }));
+    return packings.get(spacing)!;
+  };
 
   const scale = Math.max(MIN_SCALE, viewport.widthPx / lanes.widthPx);
   const scrollbarPx = scale === MIN_SCALE ? SCROLLBAR_PX : 0;
   const viewBottom = Math.floor(((viewport.heightPx ?? 0) - scrollbarPx) / scale);
   const fits = (spacing: Spacing): boolean => pack(spacing).bottom + TAIL_PX <= viewBottom;
   const isShort = !isOpenEnded && rows.length <= MAX_FITTED_ROWS;
-  const excessPx = isShort ? pack(SPACINGS.at(-1)!).bottom + TAIL_PX - viewBottom : Infinity;
+  const excessPx = isShort ? pack(BESIDE.at(-1)!).bottom + TAIL_PX - viewBottom : Infinity;
   const canFit = excessPx <= 0;
   const unfitted = viewport.heightPx === undefined ? UNLIMITED : SCROLLING;
-  const spacing = canFit ? SPACINGS.find(fits)! : unfitted;
-  const shapes = spacing.putsBeside ? beside : centred;
+  const spacing = canFit ? (widestOf(CENTRED, fits) ?? widestOf(BESIDE, fits)!) : unfitted;
   const { ys, bottom } = pack(spacing);
+  const shapes = withSlopes(spacing.putsBeside ? beside : centred, ys, lanes);
+  const plan = { lanes, fonts, viewBottom, excessPx, scrolls: !canFit };
   const tailPx = canFit ? TAIL_PX : 3 * TAIL_PX;
-  if (whole === undefined) return { lanes, fonts, viewBottom, excessPx, shapes, ys, bottom: bottom + tailPx };
+  if (whole === undefined) return { ...plan, shapes, ys, bottom: bottom + tailPx };
 
   const past = shown.map((row, k) => {
     const shape = shapeOf(row, lanes, fonts);
     return (shapes[row.line]?.isBeside === true ? besideShapeOf(shape, shown[k - 1], lanes) : undefined) ?? shape;
   });
   const packed = packRows(past, { ...packing, gapPx: spacing.gapPx, fixedYs: fixedYsOf(shown, ys) });
-  return { lanes, fonts, viewBottom, excessPx, shapes: past, ys: packed.ys, bottom: packed.bottom + tailPx };
+  return { ...plan, shapes: withSlopes(past, packed.ys, lanes, shapes), ys: packed.ys, bottom: packed.bottom + tailPx };
+}
+
+function widestOf(spacings: readonly Spacing[], fits: (spacing: Spacing) => boolean): Spacing | undefined {
+  return spacings[firstWhere(0, spacings.length, (k) => fits(spacings[k]!))];
 }
 
 /** The last messages in flight have their final rows only if those are next. A distant row would reveal a delay. */

@@ -3,6 +3,8 @@ import type { SequenceResult } from '../../content/sequence/rows';
 import { overlap } from '../../layout/occupied';
 import { RING_PAD_PX, boxAt, centreY, padded, unionOf } from './metrics';
 import type { Box } from './metrics';
+import { distanceToSegment } from './segments';
+import type { Segment } from './segments';
 
 const HIGHLIGHT_PAD_PX = { x: 4, note: 3, arrow: 1 };
 const BADGE_PX = 14;
@@ -16,6 +18,8 @@ export interface RowBox extends Box {
   readonly isNote: boolean;
   /** All that the line draws. Unlike the extents, the parts of two lines never overlap. */
   readonly parts: readonly Box[];
+  /** The line of a sloped message, which passes behind other rows. Its extent is only that of its arrival. */
+  readonly slope?: Segment | undefined;
 }
 
 /** Returns the index of the line nearest to a point, or -1 below the last line. */
@@ -24,7 +28,15 @@ export function nearestLine(lines: readonly RowBox[], x: number, y: number): num
   const distanceTo = ({ left, right, top, bottom }: Box): number =>
     Math.max(0, top - y, y - bottom) + HORIZONTAL_WEIGHT * Math.max(0, left - x, x - right);
   const distances = lines.map(({ parts }) => Math.min(...parts.map(distanceTo)));
+  const sloped = distances.includes(0) ? -1 : slopeAt(lines, x, y);
+  if (sloped >= 0) return sloped;
   return distances.indexOf(Math.min(...distances));
+}
+
+/** Returns the index of the nearest slope within reach of a point, or -1. */
+export function slopeAt(lines: readonly RowBox[], x: number, y: number): number {
+  const distances = lines.map(({ slope }) => (slope === undefined ? Infinity : distanceToSegment(slope, x, y)));
+  return distances.indexOf(Math.min(REACH_PX, ...distances));
 }
 
 /** Returns the nearest free place beside a line, for the mark of a reader's note. */

@@ -3,6 +3,9 @@ import type { ArrowRow, NoteRow, Row, Tick } from '../../content/sequence/rows';
 import { TICK_PX } from '../../quorums/ticks';
 import { ARC, LINE_PX, boxAt, centreX, centreY, labelAt, moved, padded, unionOf } from './metrics';
 import type { Box, Fonts, Label, WrappedText } from './metrics';
+import { insetOf } from './block-widths';
+import type { Segment } from './segments';
+import { signShapeOf } from './sign-shapes';
 import { wrapRow } from './row-text';
 import type { EntryBox, RowText } from './row-text';
 import type { Lanes } from './spread-lanes';
@@ -11,7 +14,8 @@ import { DIAL_PX, REMARK_GAP_PX, SHORTFALL_PX, isAcrossLanes, notePadOf, shortfa
 const OVERLAP_LABEL = 'in both quorums';
 /** The distance from a lane to the bracket that joins two of its ticks. */
 export const BRACKET_PX = 18;
-const MAX_LINE_PX = { arrow: 480, note: 320 };
+const MAX_LINE_PX = { arrow: 480, note: 320, slope: 140 };
+const NO_TEXT: WrappedText = { lines: [], widthPx: 0, heightPx: 0 };
 const TICK_GAP_PX = 2;
 /** The distance from a label to its line. */
 const LABEL_LIFT_PX = 2;
@@ -39,13 +43,23 @@ export interface Shape {
   readonly point: { readonly x: number; readonly y: number };
   /** True for a note beside the arrowhead of the previous row. */
   readonly isBeside?: boolean;
+  /** The line of a sloped arrow. It is set after the rows are packed. */
+  readonly slope?: Segment;
+  /** True if a slope passes behind its label. */
+  readonly isCrossed?: boolean;
+  /** True for the name at the start of a wide block. Later rows can be level with it. */
+  readonly isHeading?: boolean;
 }
 
 export function shapeOf(row: Row, lanes: Lanes, fonts: Fonts): Shape {
-  const { font, from, leftPx, padPx, rightPx, to } = textSpaceOf(row, lanes.count, fonts);
+  const sign = row.is === 'note' ? signShapeOf(row, lanes, fonts) : undefined;
+  if (sign !== undefined) return sign;
+  const { font, from, leftPx, padPx, rightPx, to } = textSpaceOf(row, lanes.count, fonts, lanes.blocks);
   const [left, right] = [lanes.xOf(from) + leftPx, lanes.xOf(to) - rightPx];
   const isAcross = row.is === 'arrow' || isAcrossLanes(row.look) || row.lastLane !== undefined;
-  const text = wrapRow(row, fonts, font, Math.min(right - left - padPx, MAX_LINE_PX[isAcross ? 'arrow' : 'note']));
+  const isSloped = row.is === 'arrow' && row.departure !== undefined;
+  const maxPx = isSloped ? MAX_LINE_PX.slope : MAX_LINE_PX[isAcross ? 'arrow' : 'note'];
+  const text = wrapRow(row, fonts, font, Math.min(right - left - padPx, maxPx));
   if (row.is === 'arrow' && row.from !== row.to) return arrowShape(row, text, lanes, fonts);
   const widthPx = Math.max(text.widthPx + padPx, 2 * MIN_COVER_PX);
   const x = clamp(lanes.xOf(row.is === 'arrow' ? row.from : row.position), left + widthPx / 2, right - widthPx / 2);
@@ -63,23 +77,46 @@ export function besideShapeOf(shape: Shape, arrow: Row | undefined, lanes: Lanes
   if (row.is !== 'note' || !row.isEffect || row.isRinged || arrow?.is !== 'arrow') return undefined;
   const isPlainArrival = arrow.from !== arrow.to && arrow.remark === undefined && !arrow.isRinged;
   if (!isPlainArrival || arrow.branches.at(-1)?.id !== row.branches.at(-1)?.id) return undefined;
+  if (insetOf(arrow, row.position, lanes.blocks) > 0) return undefined;
   const direction = Math.sign(arrow.to - arrow.from);
   const bound = row.bounds[direction < 0 ? 0 : 1];
   const isEdge = bound < 0 || bound >= lanes.count;
   const [x, widthPx] = [lanes.xOf(row.position), box.right - box.left];
-  if (BESIDE_PX.own + widthPx + (isEdge ? END_PX.head : BESIDE_PX.next) > Math.abs(lanes.xOf(bound) - x))
+  if (
+    BESIDE_PX.own + widthPx + (isEdge ? END_PX.head : BESIDE_PX.next) >
+    Math.abs(sideOf(row, bound, -direction, lanes) - x)
+  )
     return undefined;
   const shiftPx = x + direction * (BESIDE_PX.own + widthPx / 2) - centreX(box);
   const plate = moved(box, shiftPx, 0);
   return { ...shape, text: moved(text, shiftPx, 0), box: plate, body: plate, parts: [plate], isBeside: true };
 }
 
+/** Returns the x of one side of a lane's block at a row, or else that of the position itself. */
+export function sideOf(row: Row, position: number, side: number, lanes: Lanes): number {
+  return lanes.xOf(position) + side * insetOf(row, position, lanes.blocks);
+}
+
+/** A line passes through the space that is only reserved for a block. */
+export function drawnSideOf(row: Row, position: number, side: number, lanes: Lanes): number {
+  return row.blockLanes.includes(position) ? sideOf(row, position, side, lanes) : lanes.xOf(position);
+}
+
 function arrowShape(row: ArrowRow, wrapped: WrappedText, lanes: Lanes, fonts: Fonts): Shape {
   const direction = Math.sign(row.to - row.from);
-  const [startX, targetX] = [lanes.xOf(row.from), lanes.xOf(row.wall ?? row.to)];
-  const x = targetX - direction * endGapPx(row, wrapped, lanes, fonts);
+  const [startX, targetX] = [
+    drawnSideOf(row, row.from, direction, lanes),
+    sideOf(row, row.wall ?? row.to, -direction, lanes),
+  ];
+  const reachesLane = row.end === 'head' && row.wall === undefined;
+  const x = reachesLane
+    ? drawnSideOf(row, row.to, -direction, lanes)
+    : targetX - direction * endGapPx(row, wrapped, lanes, fonts);
   const labelX = labelCentre(row, wrapped.widthPx, row.end === 'cross' ? x : targetX, lanes);
-  const text = labelAt(wrapped, labelX, -LABEL_LIFT_PX - wrapped.heightPx);
+  const text =
+    row.sharesLabel === true
+      ? labelAt(NO_TEXT, labelX, 0)
+      : labelAt(wrapped, labelX, -LABEL_LIFT_PX - wrapped.heightPx);
   const line = { left: Math.min(startX, x), right: Math.max(startX, x), top: -1, bottom: 1 };
   const halfPx = END_PX[row.end];
   const end = boxAt(row.end === 'head' ? x - direction * halfPx : x, -halfPx, 2 * halfPx, 2 * halfPx);
@@ -98,29 +135,34 @@ function arrowShape(row: ArrowRow, wrapped: WrappedText, lanes: Lanes, fonts: Fo
 
 function endGapPx(row: ArrowRow, { widthPx }: WrappedText, lanes: Lanes, fonts: Fonts): number {
   const minPx = shortfallOf(row, fonts);
-  if (row.wall !== undefined || row.end === 'head') return minPx;
-  const distanceTo = (lane: number): number => Math.abs(lanes.xOf(row.to) - lanes.xOf(lane));
-  const sharePx = LOSS_SHARE * distanceTo(row.to - Math.sign(row.to - row.from));
+  if (row.wall !== undefined) return minPx;
+  const direction = Math.sign(row.to - row.from);
+  const targetX = sideOf(row, row.to, -direction, lanes);
+  const distanceTo = (lane: number): number => Math.abs(targetX - sideOf(row, lane, direction, lanes));
+  const sharePx = LOSS_SHARE * distanceTo(row.to - direction);
   if (row.end === 'cross')
     return Math.max(minPx, Math.min(sharePx, distanceTo(row.from) - widthPx - 2 * REMARK_GAP_PX));
   // An envelope waits where a cross would be, but beyond the label that a delivery has.
-  const targetX = lanes.xOf(row.to);
   const beyondLabelPx = Math.abs(targetX - labelCentre(row, widthPx, targetX, lanes)) - widthPx / 2 - REMARK_GAP_PX;
   return Math.max(SHORTFALL_PX, Math.min(sharePx, beyondLabelPx));
 }
 
 /** A label lies between two lifelines if it fits there, as close to its sender as possible. */
-function labelCentre({ from, to, wall = to }: ArrowRow, widthPx: number, endX: number, lanes: Lanes): number {
+function labelCentre(row: ArrowRow, widthPx: number, endX: number, lanes: Lanes): number {
+  const { from, to, wall = to } = row;
   const direction = Math.sign(to - from);
   for (let lane = from; (wall - lane) * direction > 0; lane += direction) {
-    const [a, b] = [lanes.xOf(lane), Math.abs(wall - lane) <= 1 ? endX : lanes.xOf(lane + direction)];
+    const [a, b] = [
+      sideOf(row, lane, direction, lanes),
+      Math.abs(wall - lane) <= 1 ? endX : sideOf(row, lane + direction, -direction, lanes),
+    ];
     if (widthPx + 2 * REMARK_GAP_PX <= Math.abs(a - b)) return (a + b) / 2;
   }
-  return (lanes.xOf(from) + endX) / 2;
+  return (sideOf(row, from, direction, lanes) + endX) / 2;
 }
 
 function arcShape(row: ArrowRow, text: Label, lanes: Lanes, fonts: Fonts): Shape {
-  const x = lanes.xOf(row.from);
+  const x = drawnSideOf(row, row.from, 1, lanes);
   const body = { left: x, right: x + ARC.widthPx, top: -END_PX.head, bottom: ARC.heightPx + END_PX.cross };
   const remark = remarkAt(row, x, ARC.heightPx, -1, fonts);
   const parts = remark === undefined ? [text, body] : [text, body, remark];

@@ -1,6 +1,9 @@
 /** Spreads the lanes over the width of the view. Each gap first gets what its texts need, and the rest evens them out. */
+import { firstWhere } from '../../../base/structures/binary-search';
 import { ICON_PX } from '../../content/heads/icons';
 import type { Head, Row } from '../../content/sequence/rows';
+import { blockWidthsOf, insetOf } from './block-widths';
+import type { BlockWidths } from './block-widths';
 import { ARC } from './metrics';
 import type { Fonts } from './metrics';
 import { wrapRow } from './row-text';
@@ -11,6 +14,14 @@ export const ICON_GAP_PX = 4;
 const LENGTHS_PX = [240, 190, 160, 135, 115, 100, 88, 76];
 /** A note spans two gaps, but a box of that width would hide its lane. */
 const NOTE_GAPS = 1.5;
+/** The line lengths that are tried for the names of blocks, each with the shortest lines that it may force on other texts. */
+const BLOCK_LENGTHS_PX = [
+  { name: 150, others: 190 },
+  { name: 112, others: 135 },
+  { name: 72, others: 100 },
+];
+/** The min distance from a block to the next block or lifeline, and to a wall or the edge of the picture. */
+const BLOCK_GAP_PX = { lane: 24, edge: 5 };
 const MAX_GAP_PX = 310;
 const MIN_HEAD_PX = 64;
 const HEAD_GAP_PX = 10;
@@ -20,6 +31,7 @@ const MARGIN_WEIGHT = 0.4;
 export interface Lanes {
   readonly count: number;
   readonly widthPx: number;
+  readonly blocks: BlockWidths;
   /** Returns the x of a lane, a wall or an edge of the picture. */
   xOf(position: number): number;
 }
@@ -32,20 +44,44 @@ interface Need {
 }
 
 /** The result is wider than the view if even the shortest lines do not fit. */
-export function spreadLanes(heads: readonly Head[], rows: readonly Row[], viewPx: number, fonts: Fonts): Lanes {
+export function spreadLanes(
+  heads: readonly Head[],
+  rows: readonly Row[],
+  viewPx: number,
+  fonts: Fonts,
+  allowsBlocks: boolean,
+): Lanes {
   const count = heads.length;
-  const fixedNeeds = [...headNeeds(heads, fonts), ...rows.flatMap((row) => signNeeds(row, fonts))];
-  const lengths = sum(gapsFor(fixedNeeds, count)) > viewPx ? LENGTHS_PX.slice(-2, -1) : LENGTHS_PX;
-  let gaps: number[] = [];
-  for (const lengthPx of lengths) {
-    gaps = gapsFor([...fixedNeeds, ...rows.map((row) => textNeed(row, count, lengthPx, fonts))], count);
-    if (sum(gaps) <= viewPx) break;
+  const gapsWith = (blocks: BlockWidths, tried: readonly number[]): number[] => {
+    const fixedNeeds = [
+      ...headNeeds(heads, fonts),
+      ...rows.flatMap((row) => [...signNeeds(row, fonts, blocks), ...blockNeeds(row, blocks)]),
+    ];
+    const lengths = sum(gapsFor(fixedNeeds, count)) > viewPx ? tried.slice(-2, -1) : tried;
+    const texts = rows.filter((row) => row.is === 'arrow' || row.edge === undefined || blocks.length === 0);
+    let gaps: number[] = [];
+    for (const lengthPx of lengths) {
+      gaps = gapsFor([...fixedNeeds, ...texts.map((row) => textNeed(row, count, lengthPx, fonts, blocks))], count);
+      if (sum(gaps) <= viewPx) break;
+    }
+    return gaps;
+  };
+  const hasBlocks = allowsBlocks && rows.some(({ blockLanes }) => blockLanes.length > 0);
+  for (const { name, others } of hasBlocks ? BLOCK_LENGTHS_PX : []) {
+    const blocks = blockWidthsOf(rows, count, name, fonts);
+    const gaps = gapsWith(blocks, LENGTHS_PX.filter((px) => px >= others).slice(-3));
+    if (sum(gaps) <= viewPx) return lanesOf(gaps, viewPx, blocks);
   }
+  return lanesOf(gapsWith([], LENGTHS_PX), viewPx, []);
+}
+
+function lanesOf(gaps: readonly number[], viewPx: number, blocks: BlockWidths): Lanes {
+  const count = gaps.length - 1;
   const xs = [0];
-  for (const gap of evenedOut(gaps, viewPx)) xs.push(xs.at(-1)! + gap);
+  for (const gap of evenedOut(gaps, viewPx, blocks)) xs.push(xs.at(-1)! + gap);
   const xOf = (position: number): number =>
     Math.round((xs[Math.floor(position) + 1]! + xs[Math.ceil(position) + 1]!) / 2);
-  return { count, widthPx: xOf(count), xOf };
+  return { count, widthPx: xOf(count), blocks, xOf };
 }
 
 export function headWidthPx({ name, service, subtitles }: Head, { bold, regular }: Fonts): number {
@@ -59,17 +95,32 @@ function headNeeds(heads: readonly Head[], fonts: Fonts): Need[] {
   return [...halves, 0].map((half, lane) => ({ from: lane - 1, to: lane, px: half + (halves[lane - 1] ?? 0) }));
 }
 
-function signNeeds(row: Row, { regular }: Fonts): Need[] {
+/** Only the edge of a block or the title of a wall can bring two of those signs side by side. */
+function blockNeeds(row: Row, blocks: BlockWidths): Need[] {
+  if (row.is === 'arrow' || blocks.length === 0 || (row.look !== 'edge' && row.look !== 'wall')) return [];
+  const { bounds, position } = row;
+  const isLane = (each: number): boolean => blocks[each] !== undefined;
+  return (row.look === 'wall' ? [position - 0.5, position + 0.5] : bounds).map((bound) => ({
+    from: Math.min(bound, position),
+    to: Math.max(bound, position),
+    px:
+      (blocks[position] ?? 0) +
+      insetOf(row, bound, blocks) +
+      BLOCK_GAP_PX[isLane(bound) && isLane(position) ? 'lane' : 'edge'],
+  }));
+}
+
+function signNeeds(row: Row, { regular }: Fonts, blocks: BlockWidths): Need[] {
   if (row.is === 'note') return [];
   const { end, from, remark, to } = row;
-  const needs = from === to ? [{ from, to: to + 1, px: ARC.widthPx + REMARK_GAP_PX }] : [];
+  const needs = from === to ? [{ from, to: to + 1, px: insetOf(row, from, blocks) + ARC.widthPx + REMARK_GAP_PX }] : [];
   if (remark === undefined || end !== 'head') return needs;
   const left = from < to ? to : to - 1;
   return [...needs, { from: left, to: left + 1, px: regular.widthPx(remark) + 2 * REMARK_GAP_PX }];
 }
 
-function textNeed(row: Row, laneCount: number, lengthPx: number, fonts: Fonts): Need {
-  const { font, from, leftPx, padPx, rightPx, to } = textSpaceOf(row, laneCount, fonts);
+function textNeed(row: Row, laneCount: number, lengthPx: number, fonts: Fonts, blocks: BlockWidths): Need {
+  const { font, from, leftPx, padPx, rightPx, to } = textSpaceOf(row, laneCount, fonts, blocks);
   const innerGaps = Math.max(1, Math.min(to, laneCount - 1) - Math.max(from, 0));
   const gapCount = row.is === 'note' && row.lastLane === undefined ? Math.min(NOTE_GAPS, innerGaps) : innerGaps;
   const { widthPx } = wrapRow(row, fonts, font, gapCount * lengthPx);
@@ -93,10 +144,11 @@ function gapsFor(needs: readonly Need[], laneCount: number): number[] {
 }
 
 /** Widens the narrowest gaps. The margins get what exceeds the max gap. */
-function evenedOut(gaps: readonly number[], viewPx: number): number[] {
-  const raisedTo = (px: number): number[] => gaps.map((own, gap) => Math.max(own, px * weightOf(gap, gaps)));
-  let levelPx = MAX_GAP_PX;
-  while (levelPx > 0 && sum(raisedTo(levelPx)) > viewPx) levelPx--;
+function evenedOut(gaps: readonly number[], viewPx: number, blocks: BlockWidths): number[] {
+  const blocksPx = (gap: number): number => (isMargin(gap, gaps) ? 0 : (blocks[gap - 1] ?? 0) + (blocks[gap] ?? 0));
+  const raisedTo = (px: number): number[] =>
+    gaps.map((own, gap) => Math.max(own, px * weightOf(gap, gaps) + Math.min(px, blocksPx(gap))));
+  const levelPx = firstWhere(1, MAX_GAP_PX + 1, (px) => sum(raisedTo(px)) > viewPx) - 1;
   const raised = raisedTo(levelPx);
   const marginPx = Math.max(0, viewPx - sum(raised)) / 2;
   return raised.map((px, gap) => (isMargin(gap, gaps) ? px + marginPx : px));

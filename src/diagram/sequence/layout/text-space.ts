@@ -1,5 +1,7 @@
 /** The horizontal space in which the text of a row lies. The lanes are spread for it, and the text is wrapped to it. */
 import type { ArrowRow, NoteRow, Row } from '../../content/sequence/rows';
+import { insetOf } from './block-widths';
+import type { BlockWidths } from './block-widths';
 import type { Fonts } from './metrics';
 
 export const DIAL_PX = 15;
@@ -23,8 +25,18 @@ export interface TextSpace {
   readonly font: keyof Fonts;
 }
 
-export function textSpaceOf(row: Row, laneCount: number, fonts: Fonts): TextSpace {
-  return row.is === 'arrow' ? labelSpace(row, fonts) : noteSpace(row, laneCount);
+export function textSpaceOf(row: Row, laneCount: number, fonts: Fonts, blocks: BlockWidths): TextSpace {
+  const space = row.is === 'arrow' ? labelSpace(row, fonts) : noteSpace(row, laneCount);
+  if (blocks.length === 0) return space;
+  const { font, from, leftPx, padPx, rightPx, to } = space;
+  return {
+    font,
+    from,
+    to,
+    padPx,
+    leftPx: leftPx + insetOf(row, from, blocks),
+    rightPx: rightPx + insetOf(row, to, blocks),
+  };
 }
 
 export function isAcrossLanes(look: NoteRow['look']): boolean {
@@ -40,10 +52,13 @@ export function shortfallOf({ end, remark, wall }: ArrowRow, fonts: Fonts): numb
 
 function labelSpace(row: ArrowRow, fonts: Fonts): TextSpace {
   const { from, to, wall = to } = row;
-  const space = { leftPx: LABEL_MARGIN_PX, rightPx: LABEL_MARGIN_PX, padPx: 0, font: 'regular' } as const;
-  if (from === to) return { ...space, from: from - 1, to: to + 1 };
-  const endPx = LABEL_MARGIN_PX + shortfallOf(row, fonts);
-  return from < to ? { ...space, from, to: wall, rightPx: endPx } : { ...space, from: wall, to: from, leftPx: endPx };
+  if (from === to) return spaceBetween(from - 1, to + 1, 0, 0);
+  const endPx = shortfallOf(row, fonts);
+  return from < to ? spaceBetween(from, wall, 0, endPx) : spaceBetween(wall, from, endPx, 0);
+}
+
+function spaceBetween(from: number, to: number, leftPx: number, rightPx: number): TextSpace {
+  return { from, to, leftPx: LABEL_MARGIN_PX + leftPx, rightPx: LABEL_MARGIN_PX + rightPx, padPx: 0, font: 'regular' };
 }
 
 /** Returns the distance from the border of a note to its content. A note that has only entries has no border. */

@@ -18,6 +18,7 @@ import { KIND } from '../../../../trace/trace';
 import type { ClockText } from '../clocks';
 import { NO_LANE } from '../order/constraints';
 import { fateRemarks, nameOf } from './message-label';
+import type { Transit } from './message-label';
 import type { Arrow, Note } from '../statements';
 
 const responsesByRun = new WeakMap<Scene['columns'], Uint8Array>();
@@ -34,6 +35,8 @@ export interface Message extends MessageRef {
   readonly sender: Peer;
   readonly receiver: Peer;
   readonly isDelayed: boolean;
+  /** False for Mermaid source. */
+  readonly isInView: boolean;
   /** The reading of the sender's logical clock, or ''. */
   readonly sentAt: string;
   readonly fold: Fold | undefined;
@@ -43,7 +46,12 @@ export interface Message extends MessageRef {
 export type MessageLine = (Arrow | Note) & { readonly name: string; readonly message: Message };
 
 /** A delay is relative to the messages of the `whole` story, so that a label is the same at every step. */
-export function messageLines(frame: TextFrame, whole: TextFrame, clockText?: ClockText): MessageLine[] {
+export function messageLines(
+  frame: TextFrame,
+  whole: TextFrame,
+  isInView: boolean,
+  clockText?: ClockText,
+): MessageLine[] {
   const { axis, scene } = frame;
   const delayed = delayedDeliveries(whole.scene, whole.events);
   const lines: MessageLine[] = [];
@@ -55,12 +63,13 @@ export function messageLines(frame: TextFrame, whole: TextFrame, clockText?: Clo
         ...ref,
         event,
         fold,
+        isInView,
         sender: peerOf(frame, senderOf(frame, ref)),
         receiver: peerOf(frame, receiverOf(frame, ref)),
         isDelayed: delayed.has(ref.end),
         sentAt: clockText?.(ref.send) ?? '',
       };
-      if (isDrawn(frame, message)) lines.push(lineOf(frame, message, false));
+      if (isDrawn(frame, message)) lines.push(lineOf(frame, message, 'whole'));
     }
   }
   return lines;
@@ -68,7 +77,11 @@ export function messageLines(frame: TextFrame, whole: TextFrame, clockText?: Clo
 
 /** Returns the line of a message whose send has a note of its own. */
 export function arrivalLine(frame: TextFrame, { message }: MessageLine): MessageLine {
-  return { ...lineOf(frame, message, true), events: [message.event] };
+  return { ...lineOf(frame, message, 'split'), events: [message.event] };
+}
+
+export function slopedLine(frame: TextFrame, { message }: MessageLine): MessageLine {
+  return lineOf(frame, message, 'sloped');
 }
 
 /** Returns the message that is drawn at an event: at its end or, if that is not visible, at its send. */
@@ -113,24 +126,29 @@ function isDrawn({ lanes, scene }: TextFrame, { send, end, sender, receiver }: M
   return !isDrawnByOwner(lanes, scene.columns, send) && !isDrawnByOwner(lanes, scene.columns, end);
 }
 
-function lineOf(frame: TextFrame, message: Message, isSplit: boolean): MessageLine {
+function lineOf(frame: TextFrame, message: Message, form: Transit['form']): MessageLine {
   const { axis, scene } = frame;
   const { event, fold, receiver, send, sender } = message;
-  const name = nameOf(frame, message, isSplit || message.isDelayed);
+  const name = nameOf(frame, message, form === 'split' || message.isDelayed);
   const labelWith = (remarks: readonly string[]): string =>
     [originGlyphOf(scene, event), name, hiddenPeerText(message), remarksText(scene, message, remarks)]
       .filter(Boolean)
       .join(' ');
   const remarks = endsInEnvelope(frame, message)
     ? []
-    : fateRemarks(frame, message, { isDelayed: message.isDelayed, isSplit });
+    : fateRemarks(frame, message, { isDelayed: message.isDelayed, isInView: message.isInView, form });
+  // The label of a slope is narrow, so its remarks have their own line.
+  const slopeLabel = (): string[] => [
+    `${originGlyphOf(scene, event)} ${name}`.trim(),
+    remarksText(scene, message, remarks),
+  ];
   const fate = fateOf(frame, message);
   const line = {
     name,
     message,
     at: positionOf(axis, event),
     events: eventsOf(message),
-    paragraphs: [labelWith(remarks)],
+    paragraphs: form === 'sloped' ? slopeLabel().filter(Boolean) : [labelWith(remarks)],
   };
   if (sender.lane === NO_LANE) return { ...line, is: 'note', lane: receiver.lane };
   if (receiver.lane === NO_LANE) return { ...line, is: 'note', lane: sender.lane };
@@ -142,6 +160,7 @@ function lineOf(frame: TextFrame, message: Message, isSplit: boolean): MessageLi
     send,
     fate,
     ...(fate === 'lost' && { loss: { label: labelWith([]), hasReason: remarks.join() !== 'lost' } }),
+    ...(form === 'sloped' && { isSloped: true }),
     isResponse: responsesOf(scene)[send] === 1,
     ...(fold !== undefined && { loop: foldLabel(scene, fold) }),
   };

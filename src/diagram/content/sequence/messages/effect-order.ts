@@ -1,4 +1,4 @@
-/** Adds each operation's place in the linearization order to the line of its response. */
+/** Adds each operation's place in the linearization order to the line of its response, unless its point has a row. */
 import type { TextFrame } from '../../text-frame';
 import { linesShowing } from '../notes/margin-notes';
 import { isLine } from '../statements';
@@ -14,7 +14,11 @@ export function withEffectOrder(frame: TextFrame, statements: readonly Statement
     const event = returned < 0 ? invoke : returned;
     if (frame.events.includes(event)) texts.set(linesShowing(frame, lines, event).at(-1), text);
   };
-  for (const [invoke, { number }] of placings.all) addText(invoke, `(linearization point ${number})`);
+  const drawn = new Set(
+    lines.flatMap((line) => (line.is === 'note' && line.sign?.is === 'point' ? line.sign.event : [])),
+  );
+  for (const [invoke, { number }] of placings.all)
+    if (!drawn.has(invoke)) addText(invoke, `(linearization point ${number})`);
   if (placings.unplaced >= 0) addText(placings.unplaced, '✗ fits no order');
   return statements.map((statement) => {
     const text = texts.get(statement);

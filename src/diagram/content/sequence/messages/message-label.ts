@@ -21,8 +21,9 @@ const UNSTATED_LOSSES: readonly unknown[] = ['partition', 'receiver-down', 'queu
 
 export interface Transit {
   readonly isDelayed: boolean;
-  /** True if the send has a note of its own, above the arrow. */
-  readonly isSplit: boolean;
+  readonly isInView: boolean;
+  /** The send of a `split` message has a note of its own, above the arrow. */
+  readonly form: 'whole' | 'split' | 'sloped';
 }
 
 /** Returns the label of the story's arrow, with its boxes as text. */
@@ -50,7 +51,7 @@ export function fateRemarks(frame: TextFrame, message: MessageRef, transit: Tran
   const isRejected = rejectionOf(scene, end) !== undefined;
   return [
     transit.isDelayed ? `delayed: ${formatDuration(latencyOf(scene, end))}` : '',
-    syncRemark(frame, send),
+    syncRemark(frame, send, transit),
     departureRemark(frame, message, transit),
     fateNames(scene, end),
     isRejected ? '' : outcome,
@@ -69,7 +70,9 @@ function lossRemark(reason: unknown, outcome: string): string {
 }
 
 /** Says when a message was sent, if its row suggests another time. */
-function departureRemark(frame: TextFrame, message: MessageRef, { isDelayed, isSplit }: Transit): string {
+function departureRemark(frame: TextFrame, message: MessageRef, { isDelayed, form }: Transit): string {
+  if (form === 'sloped') return '';
+  const isSplit = form === 'split';
   const mayBeBelowFault = isSplit || isDuplicate(frame.scene, message);
   const fault = mayBeBelowFault ? faultInTransit(frame.scene, message) : undefined;
   if (fault !== undefined) return `sent before the ${fault}`;
@@ -80,9 +83,9 @@ function departureRemark(frame: TextFrame, message: MessageRef, { isDelayed, isS
 
 /**
  * Says that a message waited for a disk sync, if the sender's state changed meanwhile. The message stands below that
- * state, but its content is older.
+ * state, but its content is older. The view also says it if the sender has sent another message meanwhile.
  */
-function syncRemark(frame: TextFrame, send: number): string {
+function syncRemark(frame: TextFrame, send: number, { isInView }: Transit): string {
   const { columns } = frame.scene;
   const { cause, eventsOf, kind, node, t } = columns;
   const timer = triggerOf(columns, send);
@@ -94,7 +97,7 @@ function syncRemark(frame: TextFrame, send: number): string {
   for (let k = Math.max(events.before(set), last - MAX_SEARCHED); k < last; k++) {
     const event = events.at(k);
     if (event > timer) hasSynced ||= kind[event] === KIND.disk && detailIn(frame, event)?.['op'] === 'sync';
-    else hasChanged ||= kind[event] === KIND.state && t[event]! > t[set]!;
+    else if (t[event]! > t[set]!) hasChanged ||= kind[event] === KIND.state || (isInView && kind[event] === KIND.send);
   }
   return hasSynced && hasChanged ? `waited ${formatDuration(t[timer]! - t[set]!)} for the disk` : '';
 }

@@ -36,6 +36,8 @@ export interface FactSources {
   readonly whole: TextFrame;
   readonly range: StripRange;
   readonly periods: readonly WholePeriod[];
+  /** In the view: the periods that are drawn as blocks. */
+  readonly blocks: ReadonlySet<WholePeriod> | undefined;
   readonly messages: readonly MessageLine[];
   /** False to keep each count and violation, of which a story has only the last state. */
   readonly isStory: boolean;
@@ -45,13 +47,13 @@ export interface FactSources {
 type ValuesByNode = ReadonlyMap<number, readonly ValueChange[]>;
 
 export function factsOf(sources: FactSources): Fact[] {
-  const { frame, range, periods } = sources;
+  const { blocks, frame, range, periods } = sources;
   const readings = recordedCardsIn(frame.scene, range);
   const rejections = rejectionCards(frame.scene, range);
   const values = valueChangesOf(frame.scene, range, nodesIn(frame));
   const replaced = new Set([
     ...[...readings, ...rejections].flatMap((card) => card.replaced),
-    ...replacedByPeriods(frame.scene, periods),
+    ...replacedByPeriods(sources),
     ...replacedByValues(sources, values),
   ]);
   return [
@@ -59,7 +61,7 @@ export function factsOf(sources: FactSources): Fact[] {
     ...readings.map((card) => readingFact(sources, card)),
     ...rejections.map((card) => factAt(sources, card.event, { text: cardText(card) })),
     ...eventFacts(sources, replaced),
-    ...periodFacts(frame, range, periods),
+    ...periodFacts(frame, range, periods, blocks),
     ...valueFacts(frame.scene, values),
   ];
 }
@@ -69,12 +71,15 @@ function factAt({ frame, range }: FactSources, event: number, paragraph: Paragra
 }
 
 /** Returns the events whose labels say no more than their period. */
-function replacedByPeriods(scene: Scene, periods: readonly WholePeriod[]): Set<number> {
+function replacedByPeriods({ blocks, frame: { scene }, periods }: FactSources): Set<number> {
   const replaced = new Set(periods.flatMap((each) => each.replaced));
   const faults = periods.map(({ period }) => period).filter(isFault);
   const starts = new Set(faults.map(({ from }) => from));
-  // The end of a fault keeps its label, because it has no block whose edge would show it.
-  for (const { to } of faults) if (!starts.has(to)) replaced.delete(to);
+  // In an export, the end of a fault keeps its label, because it has no block whose edge would show it.
+  for (const { to } of faults) if (blocks === undefined && !starts.has(to)) replaced.delete(to);
+  for (const { period } of blocks ?? [])
+    if (period.kind === 'timer' && scene.details.description(period.to) === `${period.lines[0]} ends`)
+      replaced.add(period.to);
   // A log's phrase for a fault says no more than its period.
   if (isClusterLog(scene.info.header)) for (const start of starts) replaced.add(start);
   return replaced;

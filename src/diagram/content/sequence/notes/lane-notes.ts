@@ -9,23 +9,32 @@ import { KIND } from '../../../../trace/trace';
 import type { Entry } from '../order/constraints';
 import { noteTextOf } from './note-text';
 import type { Fact, NamedVariables } from './note-text';
-import { NO_EVENT, byPlace, deliveryBefore, placeOfEffect } from '../order/places';
+import { NO_EVENT, byPlace, deliveryBefore, placeOfEffect, timeOfPlace } from '../order/places';
 import type { Place } from '../order/places';
 import type { Note } from '../statements';
 
-export function laneNotes(frame: TextFrame, facts: readonly Fact[]): Entry<Note>[] {
+/** The facts of a mark share a note if they have the same section. */
+type SectionOf = (fact: Fact) => string;
+
+/** With `hasBlocks`, a fault also divides a mark, because the edge of its block lies between the facts. */
+export function laneNotes(frame: TextFrame, facts: readonly Fact[], hasBlocks: boolean): Entry<Note>[] {
   const { lanes } = frame;
   const hasOwnLane = ({ node }: Fact): boolean => laneIndexOf(lanes, node) >= 0 && ownerOf(lanes, node) === node;
+  const sectionOf: SectionOf = (fact) => {
+    const faultCount = hasBlocks ? frame.scene.columns.statusOf(fact.node).before(fact.event + 1) : 0;
+    return `${deliveryOf(frame, fact)} ${faultCount}`;
+  };
   const groups = new Map<string, Fact[]>();
   for (const fact of withoutRepeats(facts.filter(hasOwnLane)))
-    addTo(groups, `${fact.node} ${fact.at} ${deliveryOf(frame, fact)}`, fact);
+    addTo(groups, `${fact.node} ${fact.at} ${sectionOf(fact)}`, fact);
   const placed = [...groups.values()].map((group) => ({ group, place: firstPlaceOf(frame, group) }));
   const named: NamedVariables = new Map();
   // The notes of user code alternate between its fields, so each note names its own.
   const isUserCode = frame.scene.info.header.show?.labelsOperations === true;
   return placed
     .sort((a, b) => byPlace(a.place, b.place))
-    .map(({ group, place }) => noteOf(frame, group, place, isUserCode ? new Map() : named));
+    .map(({ group, place }) => noteOf(frame, group, place, isUserCode ? new Map() : named, sectionOf))
+    .filter(({ statement }) => statement.paragraphs.length > 0);
 }
 
 /** A text that several events of a mark share, such as a clock reading, is true after the last of them. */
@@ -40,30 +49,51 @@ function deliveryOf(frame: TextFrame, { node, at, event }: Pick<Fact, 'node' | '
   return deliveryBefore(frame, node, at, event);
 }
 
-function noteOf(frame: TextFrame, facts: readonly Fact[], place: Place, named: NamedVariables): Entry<Note> {
+function noteOf(
+  frame: TextFrame,
+  facts: readonly Fact[],
+  place: Place,
+  named: NamedVariables,
+  sectionOf: SectionOf,
+): Entry<Note> {
   const { node, at } = facts[0]!;
   const lane = laneIndexOf(frame.lanes, node);
-  const events = eventsOf(frame, facts[0]!, place);
+  const events = eventsOf(frame, facts[0]!, place, sectionOf);
   const isFault = events.some((event) => STATUS_KINDS.has(frame.scene.columns.kind[event]!));
-  const valueEvent = facts.findLast(({ gist }) => gist !== undefined)?.event;
+  const own = facts.filter(({ isInBlock }) => isInBlock !== true);
+  const sources = own.map(({ event }) => event);
+  const valueEvent = own.findLast(({ gist }) => gist !== undefined)?.event;
   return {
-    statement: { is: 'note', lane, at, events, valueEvent, ...noteTextOf(facts, named) },
+    statement: {
+      is: 'note',
+      lane,
+      at,
+      events,
+      sources,
+      us: timeOfPlace(frame, place),
+      valueEvent,
+      ...noteTextOf(facts, named),
+    },
     place,
     point: { role: isFault ? 'fault' : 'note', place, lane },
   };
 }
 
+/** The events of a note cause the block that starts at its mark. A note with only states follows the name of that block. */
 function firstPlaceOf(frame: TextFrame, facts: readonly Fact[]): Place {
-  const places = facts.map(({ node, at, event }) => placeOfEffect(frame, node, at, event, 'note'));
+  const followsName = facts.some(({ isInBlock }) => isInBlock) && facts.every(({ gist }) => gist !== undefined);
+  const places = facts.map(({ node, at, event }) =>
+    placeOfEffect(frame, node, at, event, followsName ? 'close' : 'note'),
+  );
   return places.sort(byPlace)[0]!;
 }
 
-/** Returns the events of a fact's mark from the note's place to the next delivery. The main event is first. */
-function eventsOf(frame: TextFrame, fact: Fact, place: Place): number[] {
+/** Returns the events of a fact's mark from the note's place to the end of its section. The main event is first. */
+function eventsOf(frame: TextFrame, fact: Fact, place: Place, sectionOf: SectionOf): number[] {
   const { columns } = frame.scene;
-  const delivery = deliveryOf(frame, fact);
+  const section = sectionOf(fact);
   const events = eventsAt(frame.axis, fact.node, fact.at)
     .filter((event) => event >= place.event && columns.kind[event] !== KIND.lose)
-    .filter((event) => deliveryOf(frame, { ...fact, event }) === delivery);
+    .filter((event) => sectionOf({ ...fact, event }) === section);
   return events.length === 0 ? [] : [...new Set([mainEventOf(columns, events), ...events])];
 }

@@ -8,6 +8,7 @@
 import { displayWidth } from '../../../../base/wording/text';
 import type { Box, FigureHead } from '../../../../trace/figures/data';
 import { describeBoxes } from '../../../../trace/figures/describe';
+import { MAX_SHORT_LIST } from '../../../../trace/figures/reader';
 import type { ListContext } from '../../../../trace/figures/reader';
 
 type Words = FigureHead['words'];
@@ -47,7 +48,8 @@ export function removalText(removed: readonly Box[], words: Words): string {
 
 /** Returns all entries, if they are few and short enough to be shown together. */
 export function shortListOf({ whole }: ListContext, words: Words): readonly Box[] | undefined {
-  return whole !== undefined && displayWidth(factored(whole, words).text) <= MAX_WHOLE_WIDTH ? whole : undefined;
+  if (whole === undefined || whole.length > MAX_SHORT_LIST) return undefined;
+  return displayWidth(factored(whole, words).text) <= MAX_WHOLE_WIDTH ? whole : undefined;
 }
 
 /** An ellipsis stands for the entries before, between and after the changed ones. */

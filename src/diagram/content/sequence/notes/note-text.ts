@@ -20,6 +20,8 @@ export interface Fact extends Paragraph {
   readonly node: number;
   readonly at: Position;
   readonly event: number;
+  /** True if a block has this text. The note omits it, and any state that repeats it. */
+  readonly isInBlock?: boolean;
   /** Set for a state. It is omitted if an earlier paragraph already has these words. */
   readonly gist?: string;
   /** Set for a list or a file: the two parts of its text. */
@@ -88,14 +90,14 @@ function withoutRepetitions(mark: readonly Fact[], named: NamedVariables): Parag
     const { text, value = text } = shortFormOf(fact, kept) ?? { text: fact.text, value: variable?.value };
     const isNamed = variable !== undefined && named.get(node) === variable.name;
     // After another state, a value without a name would seem to belong to that state.
-    const followsState = kept.at(-1)?.gist !== undefined;
+    const followsState = kept.findLast(({ isInBlock }) => isInBlock !== true)?.gist !== undefined;
     // The word “empty” alone would seem to describe the node.
     const needsName = !isNamed || followsState || /^empty(?:,|$)/.test(value);
-    const list = fact.list && { ...fact.list, name: needsName && text !== value ? fact.list.name : '' };
+    const list = fact.list && { ...fact.list, followsState, name: needsName && text !== value ? fact.list.name : '' };
     kept.push({ ...fact, list, text: needsName ? text : value });
     if (variable !== undefined && variable.name !== '') named.set(node, variable.name);
   }
-  return kept;
+  return kept.filter(({ isInBlock }) => isInBlock !== true);
 }
 
 function repeats({ text, gist }: Fact, earlier: Fact): boolean {

@@ -1,4 +1,5 @@
 /** Converts the blocks of a lane to text: faults, waits, roles, leases and timers. */
+import { isFutureHidden } from '../../../scene/viewpoint';
 import type { WholePeriod } from '../../periods';
 import type { StripRange } from '../../range';
 import { nodesIn } from '../../text-frame';
@@ -8,22 +9,39 @@ import { needsRoleLabel, role, roleLabel } from '../../tracks/role';
 import type { Period } from '../../tracks/track';
 import type { Fact } from './note-text';
 
-export function isFault({ kind }: Period): boolean {
+export function isFault({ kind }: Pick<Period, 'kind'>): boolean {
   return kind === 'down' || kind === 'paused' || kind === 'slow';
 }
 
-export function periodFacts(frame: TextFrame, range: StripRange, periods: readonly WholePeriod[]): Fact[] {
+/** `blocks` has the periods that the view draws with their names. The view also has its own rows for expiries. */
+export function periodFacts(
+  frame: TextFrame,
+  range: StripRange,
+  periods: readonly WholePeriod[],
+  blocks: ReadonlySet<WholePeriod> | undefined,
+): Fact[] {
   const facts: Fact[] = [];
   for (const each of periods) {
+    const isInBlock = blocks?.has(each) === true;
     if (each.period.kind === 'timer') {
       // A timer is named where it fires, unless its own phrase does that.
-      if (each.replaced.includes(each.period.to)) facts.push(timerFact(each));
+      if (each.replaced.includes(each.period.to)) facts.push({ ...timerFact(each), isInBlock });
       continue;
     }
-    if (!isLeaseOfRole(each, periods)) facts.push(startFact(each));
-    if (expiresIn(range, each)) facts.push({ node: each.node, at: each.to, event: -1, text: EXPIRY_LABEL });
+    if (!isLeaseOfRole(each, periods)) facts.push({ ...startFact(each), isInBlock });
+    if (blocks === undefined && expiresIn(range, each))
+      facts.push({ node: each.node, at: each.to, event: -1, text: EXPIRY_LABEL });
   }
   return [...facts, ...nodesIn(frame).flatMap((node) => roleFacts(frame, range, periods, node))];
+}
+
+/** Returns the text of a block. The name of a timer can end in a number, so a comma separates its duration. */
+export function periodParagraphs({ scene }: TextFrame, whole: WholePeriod): readonly string[] {
+  const { durationText, period } = whole;
+  // The lower bound of a duration is longer than the final text, so it would move the rows below it.
+  if (period.kind === 'paused' && period.to < 0 && isFutureHidden(scene.seenBy)) return period.lines;
+  if (period.kind !== 'timer') return [startFact(whole).text];
+  return [[...period.lines, durationText].filter(Boolean).join(/\d$/.test(period.lines[0]!) ? ', ' : ' ')];
 }
 
 function timerFact({ node, to, period, durationText }: WholePeriod): Fact {
@@ -31,7 +49,7 @@ function timerFact({ node, to, period, durationText }: WholePeriod): Fact {
 }
 
 /** The role that a lease confers stands for the lease. */
-function isLeaseOfRole({ node, from, period }: WholePeriod, periods: readonly WholePeriod[]): boolean {
+export function isLeaseOfRole({ node, from, period }: WholePeriod, periods: readonly WholePeriod[]): boolean {
   if (period.kind !== 'lease') return false;
   return periods.some((other) => other.period.kind === 'role' && other.node === node && other.from === from);
 }
@@ -51,7 +69,7 @@ function nameWithDuration({ period, durationText }: WholePeriod): string {
   return period.kind === 'waits' ? `${name} (${durationText})` : `${name} for ${durationText}`;
 }
 
-function expiresIn(range: StripRange, { to, period }: WholePeriod): boolean {
+export function expiresIn(range: StripRange, { to, period }: WholePeriod): boolean {
   return period.untilUs !== undefined && to <= range.last;
 }
 

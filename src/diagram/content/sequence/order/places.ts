@@ -5,7 +5,17 @@ import type { Position } from '../../../structure/positions';
 import { KIND, triggerOf } from '../../../../trace/trace';
 
 /** The order of the statements that belong to one event. A note is outside the bars that end or start at it. */
-const PHASE = { wait: 0, arrival: 1, open: 2, deactivate: 3, note: 4, activate: 5, close: 6, send: 7 } as const;
+const PHASE = {
+  wait: 0,
+  arrival: 1,
+  open: 2,
+  deactivate: 3,
+  note: 4,
+  activate: 5,
+  close: 6,
+  send: 7,
+  point: 8,
+} as const;
 export type Phase = keyof typeof PHASE;
 
 /** The `event` of a place that precedes all events of its position. */
@@ -40,4 +50,10 @@ export function placeOfEffect(frame: TextFrame, node: number, at: Position, even
   if (!isAtPosition) return { at, event: NO_EVENT, phase };
   const trigger = triggerOf(frame.scene.columns, event);
   return { at, event: Math.max(trigger, deliveryBefore(frame, node, at, event)), phase };
+}
+
+/** Returns undefined for a recording, whose equal timestamps do not prove that two events are simultaneous. */
+export function timeOfPlace({ scene: { columns, info } }: TextFrame, { at, event }: Place): number | undefined {
+  if (info.header.model === undefined) return undefined;
+  return at === START ? -Infinity : columns.t[event];
 }

@@ -1,4 +1,7 @@
-/** Converts sorted rows to statements. The send of a split message becomes a note: “sends Put to a and b”. */
+/**
+ * Converts sorted rows to statements. The send of a split message becomes the start of a slope, or else a note:
+ * “sends Put to a and b”.
+ */
 import { addTo } from '../../../../base/structures/collections';
 import { originGlyphOf } from '../../origin-glyphs';
 import type { TextFrame } from '../../text-frame';
@@ -6,7 +9,7 @@ import { nodesAt } from '../../../structure/lane-list';
 import { positionOf } from '../../../structure/positions';
 import { listText } from '../../../../trace/labels/wording';
 import { triggerOf } from '../../../../trace/trace';
-import { arrivalLine } from '../messages/arrows';
+import { arrivalLine, slopedLine } from '../messages/arrows';
 import type { Message, MessageLine } from '../messages/arrows';
 import { NO_LANE } from './constraints';
 import type { Entry } from './constraints';
@@ -19,21 +22,40 @@ interface SendRow extends Row {
   readonly entry: Entry<MessageLine>;
 }
 
-export function statementsOf(frame: TextFrame, rows: readonly Row[]): Statement[] {
+export function statementsOf(frame: TextFrame, rows: readonly Row[], slopedSends?: ReadonlySet<number>): Statement[] {
+  const isSloped = ({ entry: { send }, part }: Row): boolean =>
+    part !== 'whole' && send?.role === 'send' && slopedSends?.has(send.place.event) === true;
   const sendsByHandler = new Map<string, SendRow[]>();
   for (const row of rows) if (isSendRow(row)) addTo(sendsByHandler, handlerKey(frame, row.entry.statement), row);
   const notes = new Map<Row, Note>();
   for (const sends of sendsByHandler.values()) {
-    const splitNames = new Set(sends.flatMap(({ entry, part }) => (part === 'send' ? entry.statement.name : [])));
+    const splitNames = new Set(
+      sends.flatMap((row) => (row.part === 'send' && !isSloped(row) ? row.entry.statement.name : [])),
+    );
     // A note names all receivers of a broadcast, so it also stands above the arrows that are not split.
     const named = sends.filter(({ entry }) => splitNames.has(entry.statement.name));
     if (named.length > 0) notes.set(named[0]!, sendNote(frame, named));
   }
   return rows.flatMap((row): Statement[] => {
     const { entry, part } = row;
-    if (part === 'arrival') return [arrivalLine(frame, entry.statement as MessageLine)];
-    return [notes.get(row), part === 'whole' ? entry.statement : undefined].filter((each) => each !== undefined);
+    const line = entry.statement as MessageLine;
+    if (part === 'arrival') return [isSloped(row) ? slopedLine(frame, line) : arrivalLine(frame, line)];
+    const departure = isSloped(row) ? departureNote(frame, line) : undefined;
+    return [notes.get(row), part === 'whole' ? entry.statement : departure].filter((each) => each !== undefined);
   });
+}
+
+function departureNote({ axis, scene }: TextFrame, { message: { send, sender } }: MessageLine): Note {
+  return {
+    is: 'note',
+    isSend: true,
+    lane: sender.lane,
+    at: positionOf(axis, send),
+    us: scene.columns.t[send],
+    events: [send],
+    paragraphs: [],
+    sign: { is: 'departure', event: send },
+  };
 }
 
 function isSendRow(row: Row): row is SendRow {

@@ -17,6 +17,7 @@ export function entryListOf(
   values: ValueColours | undefined,
   { change, name, text }: ChangedList,
   explained: Set<string>,
+  isRinged: boolean,
 ): EntryList {
   const { boxes, event, figure, key } = change;
   const place = { event, key, figure: figuresIn(scene.info.header).indexOf(figure), node: scene.columns.node[event]! };
@@ -31,7 +32,8 @@ export function entryListOf(
   const title = name === '' ? [] : [plainEntry(`${name}:`)];
   const own = boxes.map((box) => entryOf(box));
   const list = change.list();
-  const whole = list && shortListOf(list, noStatus)?.map((box, k) => entryOf(box, k < list.first || k > list.last));
+  const all = list && (isRinged ? list.whole : shortListOf(list, noStatus));
+  const whole = list && all?.map((box, k) => entryOf(box, k < list.first || k > list.last));
   const changed = own.filter(({ look }) => look === 'safe' || look === 'pending');
   const removed = own.filter(({ look }) => look === 'lost');
   const entries = list === undefined ? own : [...(whole ?? excerptOf(changed, list)), ...removed];

@@ -2,8 +2,8 @@
 import { resultText } from '../../result/result-text';
 import type { TextFrame } from '../../text-frame';
 import { SENTENCE_SIGNS } from '../notes/margin-notes';
-import { endsOutage } from '../outages';
-import type { Note, SequenceContent } from '../statements';
+import { isMarker } from '../statements';
+import type { Statement, Note, SequenceContent } from '../statements';
 
 export function withResultLabel({ scene }: TextFrame, content: SequenceContent): SequenceContent {
   const { ring, statements } = content;
@@ -22,11 +22,16 @@ export function withResultLabel({ scene }: TextFrame, content: SequenceContent):
     ...(last.loop !== undefined && { loop: last.loop }),
   };
   let index = statements.indexOf(last) + 1;
-  // The label must not extend an outage that ends with its line.
-  while (index < statements.length && endsOutage(statements[index]!)) index++;
+  // The label must not extend a block that ends with its line.
+  while (index < statements.length && endsBlockAt(statements[index]!, last.events)) index++;
   return {
     ...content,
     statements: statements.toSpliced(index, 0, label),
     ring: { ...ring, lines: [...ring.lines, label] },
   };
+}
+
+function endsBlockAt(statement: Statement, events: readonly number[]): boolean {
+  if (statement.is !== 'note' || statement.sign?.is !== 'edge') return false;
+  return isMarker(statement) && events.includes(statement.sign.trigger);
 }

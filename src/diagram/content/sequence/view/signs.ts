@@ -50,6 +50,7 @@ function noteColour(
 ): string {
   const { kind } = scene.columns;
   if (isResult === true || sign?.is === 'reading') return '';
+  if (sign?.is === 'edge') return sign.kind === 'down' ? 'faulty' : '';
   if (events.some((event) => kind[event] === KIND.crash)) return 'faulty';
   if (valueEvent !== undefined) return values?.storedBy(valueEvent) ?? '';
   const quorum = events.find((event) => kind[event] === KIND.quorum);

@@ -3,7 +3,6 @@ import { truncateText } from '../../../../base/wording/text';
 import { KIND } from '../../../../trace/trace';
 import type { Scene } from '../../../scene/scene';
 import { isFutureHidden } from '../../../scene/viewpoint';
-import { backgroundOf } from '../../colours/background';
 import { valueColoursOf } from '../../colours/value-colours';
 import { markAt } from '../../labels/calls';
 import { runningCountsOf } from '../../labels/quorum-text';
@@ -12,6 +11,8 @@ import { plainLine, plainName } from '../plain-text';
 import type { ArrowRow, NoteRow, Row } from '../rows';
 import { isLine } from '../statements';
 import type { Arrow, Note, SequenceContent } from '../statements';
+import { withCompactEffects, withSharedLabels } from './broadcasts';
+import { withBlocks, withDepartures } from './linked-rows';
 import { entryListOf } from './list-entries';
 import { branchesOfLines } from './row-ranges';
 import type { Walls } from './sign-notes';
@@ -29,31 +30,29 @@ export interface RowFacts {
   readonly counts: ReadonlyMap<number, string>;
   /** The whole run, because a client's colour depends on the clients that a hidden future omits. */
   readonly run: Scene;
+  /** The titles of the lists inside the ring. Their content is the result, so each lane shows all their entries. */
+  readonly ringedLists: readonly string[];
 }
 
-/** `indices` has the index of each line in the whole story, if the future is hidden. */
-export function rowsOf(
-  frame: TextFrame,
-  content: SequenceContent,
-  facts: RowFacts,
-  indices?: readonly number[],
-): Row[] {
+/** The rows of the whole story, and the index of each shown line among them. */
+interface WholeRows {
+  readonly rows: readonly Row[];
+  readonly indices: readonly number[];
+}
+
+/** `whole` is set if the future is hidden. */
+export function rowsOf(frame: TextFrame, content: SequenceContent, facts: RowFacts, whole?: WholeRows): Row[] {
   const lines = content.statements.filter(isLine);
   const branches = branchesOfLines(content.statements);
   const values = valueColoursOf(facts.run);
-  const stored = lines.flatMap((line) => (line.is === 'note' ? (line.valueEvent ?? []) : []));
-  const background = backgroundOf(
-    frame,
-    [],
-    stored.filter((event) => event >= frame.from),
-  );
+  const { background } = content;
   const explained = new Set<string>();
   const maxChars = maxCharsOf(lines);
-  return lines.map((line, k): Row => {
+  const rows = lines.map((line, k): Row => {
     const isInRing = content.ring?.lines.includes(line) === true;
     const subject = (line.is === 'note' ? line.valueEvent : undefined) ?? line.events[0] ?? -1;
     const common = {
-      line: indices?.[k] ?? k,
+      line: whole?.indices[k] ?? k,
       events: line.events,
       paragraphs: line.paragraphs.map((text) => plainLine(truncateText(text, maxChars))),
       colour: lineColour(facts.run, values, line),
@@ -61,11 +60,18 @@ export function rowsOf(
       branches: branches[k]!,
       isRinged: isInRing && !(line.is === 'note' && line.isResult === true),
       hasFailed: line.hasFailed === true,
+      blockLanes: [],
+      reservedLanes: whole?.rows[whole.indices[k]!]?.blockLanes,
     };
-    if (line.is === 'arrow') return { ...common, ...arrowFields(frame, line, facts) };
-    const lists = (line.lists ?? []).map((list) => entryListOf(frame.scene, values, list, explained));
-    return { ...common, ...noteFields(frame, line, lines[k - 1], facts), lists };
+    if (line.is === 'arrow') return Object.assign(common, arrowFields(frame, line, facts));
+    const lists = (line.lists ?? []).map((list) =>
+      entryListOf(frame.scene, values, list, explained, facts.ringedLists.includes(list.change.figure.title)),
+    );
+    return Object.assign(common, noteFields(frame, line, lines[k - 1], facts), { lists });
   });
+  const isSloped = (k: number): boolean => (lines[k] as Arrow).isSloped === true;
+  const bundled = withSharedLabels(frame.scene, withDepartures(rows, isSloped), whole?.rows);
+  return withBlocks(withCompactEffects(bundled));
 }
 
 function maxCharsOf(lines: readonly Line[]): number {
@@ -103,6 +109,9 @@ function noteFields(frame: TextFrame, note: Note, previous: Line | undefined, fa
     bounds: [note.side === 'right' ? lane : boundAt(-1), note.side === 'left' ? lane : rightBound],
     isEffect: followsArrival && look === 'plain' && sign === undefined && valueEvent !== undefined,
     votes: sign?.is === 'votes' ? sign : undefined,
+    edge: sign?.is === 'edge' ? sign : undefined,
+    sources: note.sources,
+    isSimultaneous: note.us !== undefined && previous?.is === 'note' && previous.us === note.us,
   };
 }
 
@@ -111,8 +120,14 @@ function lookOf({ destroyed, events, isResult, lane, sign, wall }: Note): NoteRo
   if (destroyed !== undefined) return 'destroyed';
   if (wall !== undefined) return 'wall';
   if (sign?.is === 'reading') return sign.hasDial ? 'clock' : 'reading';
+  if (sign !== undefined && sign.is !== 'votes') return sign.is;
   if (typeof lane === 'number') return 'plain';
   return events.length === 0 ? 'wait' : 'network';
+}
+
+export function ringedListsOf({ ring }: SequenceContent): string[] {
+  const lists = ring?.lines.flatMap((line) => (line.is === 'note' ? (line.lists ?? []) : [])) ?? [];
+  return lists.map(({ change }) => change.figure.title);
 }
 
 /** A count stands at the last delivery before it. A count that is drawn as a note needs no second label. */

@@ -29,6 +29,7 @@ export interface WholeStory {
   readonly walls: Walls;
   /** The sends that have a note. A note that appeared later would move the rows below it. */
   readonly splitSends: ReadonlySet<number>;
+  readonly slopedSends: ReadonlySet<number>;
 }
 
 interface ViewOptions extends FoldedPart {
@@ -36,16 +37,32 @@ interface ViewOptions extends FoldedPart {
   readonly clock?: ClockChoice;
 }
 
+/** All steps of a run have the same whole story, so the last one is cached. */
+const lastStories = new WeakMap<Scene['columns'], { readonly key: string; readonly story: WholeStory }>();
+
 /** Returns undefined if the story is too large. */
-export function wholeStoryOf({ scene, events, folds = [] }: WholeRun, options: ViewOptions): WholeStory | undefined {
+export function wholeStoryOf(run: WholeRun, options: ViewOptions): WholeStory | undefined {
+  const { events, folds, scene } = run;
   if (options.story !== true || events.length === 0) return undefined;
+  const { clock, hiddenLanes, laneOrder, laneOwners } = options;
+  const { columns, info, sentence } = scene;
+  const lanes = [hiddenLanes, laneOrder, laneOwners];
+  const key = JSON.stringify([columns.length, info.isPaired, sentence, events, folds, clock?.kind, lanes]);
+  if (lastStories.get(columns)?.key !== key) lastStories.set(columns, { key, story: buildStory(run, options) });
+  return lastStories.get(columns)!.story;
+}
+
+function buildStory({ scene, events, folds = [] }: WholeRun, options: ViewOptions): WholeStory {
   const frame = frameOf(scene, Array.from(events), { ...options, folds });
   const walls = wallsOf(frame);
   const content = contentOf(frame, true, undefined, options.clock && clockTextOf(frame, options.clock), { walls });
   const splitSends = new Set(
     content.statements.flatMap((line) => (line.is === 'note' && line.isSend ? line.events : [])),
   );
-  return { frame, content, walls, splitSends };
+  const slopedSends = new Set(
+    content.statements.flatMap((line) => (line.is === 'arrow' && line.isSloped ? line.send! : [])),
+  );
+  return { frame, content, walls, splitSends, slopedSends };
 }
 
 export function alignedWith(whole: WholeStory, past: SequenceContent): SequenceContent {
@@ -114,5 +131,7 @@ export function mergedLinesOf(
 function keyOf(line: Line): string {
   if (line.is === 'arrow') return [line.is, line.send, line.from, line.to, line.loop].join();
   if (line.isResult === true) return `result ${line.loop}`;
+  if (line.sign?.is === 'edge') return `${line.sign.id} ${line.sign.side}`;
+  if (line.sign?.is === 'departure') return `departure ${line.sign.event}`;
   return [line.is, line.lane, line.at, line.isSend, line.sign?.is, line.loop].join();
 }
