@@ -3,7 +3,7 @@ import type { Branch, Row } from '../../content/sequence/rows';
 import { LINE_PX, labelAt, unionOf } from './metrics';
 import type { Box, Fonts, Label, WrappedText } from './metrics';
 import type { RowBox } from './row-boxes';
-import type { Shape } from './row-shapes';
+import type { Shape } from './shape';
 
 const PAD_PX = 6;
 const TEXT_TOP_PX = 3;

@@ -8,7 +8,7 @@ import { Skyline } from './skyline';
 import { frameParts } from './frames';
 import { LINE_PX, RING_PAD_PX, centreY, padded, unionOf } from './metrics';
 import type { Box, Fonts } from './metrics';
-import type { Shape } from './row-shapes';
+import type { Shape } from './shape';
 
 /** The distance between the lines of a broadcast. */
 const BUNDLE_PX = 9;

@@ -9,7 +9,7 @@ import type { Fonts } from './metrics';
 import { packRows } from './pack-rows';
 import type { PackedRows } from './pack-rows';
 import { besideShapeOf, shapeOf } from './row-shapes';
-import type { Shape } from './row-shapes';
+import type { Shape } from './shape';
 import { lowered } from './segments';
 import { withSlopes } from './slopes';
 import { spreadLanes } from './spread-lanes';

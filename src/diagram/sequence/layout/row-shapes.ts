@@ -4,10 +4,10 @@ import { TICK_PX } from '../../quorums/ticks';
 import { ARC, LINE_PX, boxAt, centreX, centreY, labelAt, moved, padded, unionOf } from './metrics';
 import type { Box, Fonts, Label, WrappedText } from './metrics';
 import { insetOf } from './block-widths';
-import type { Segment } from './segments';
+import type { Shape } from './shape';
 import { signShapeOf } from './sign-shapes';
 import { wrapRow } from './row-text';
-import type { EntryBox, RowText } from './row-text';
+import type { RowText } from './row-text';
 import type { Lanes } from './spread-lanes';
 import { DIAL_PX, REMARK_GAP_PX, SHORTFALL_PX, isAcrossLanes, notePadOf, shortfallOf, textSpaceOf } from './text-space';
 
@@ -27,29 +27,6 @@ const LOSS_SHARE = 0.35;
 const BESIDE_PX = { own: 8, next: 20 };
 /** A note that is off centre still extends this far to both sides of its lane. */
 const MIN_COVER_PX = 14;
-
-export interface Shape {
-  readonly row: Row;
-  readonly text: Label;
-  readonly entries?: readonly EntryBox[];
-  /** The box of a note, or an arrow with its label. */
-  readonly box: Box;
-  /** The part that shows when the row happens: an arrow without its label, or a note with its ticks. */
-  readonly body: Box;
-  /** The boxes that no other row may touch. */
-  readonly parts: readonly Box[];
-  readonly remark?: Label | undefined;
-  /** The end of an arrow, or the centre of a note's lane in its row of ticks. */
-  readonly point: { readonly x: number; readonly y: number };
-  /** True for a note beside the arrowhead of the previous row. */
-  readonly isBeside?: boolean;
-  /** The line of a sloped arrow. It is set after the rows are packed. */
-  readonly slope?: Segment;
-  /** True if a slope passes behind its label. */
-  readonly isCrossed?: boolean;
-  /** True for the name at the start of a wide block. Later rows can be level with it. */
-  readonly isHeading?: boolean;
-}
 
 export function shapeOf(row: Row, lanes: Lanes, fonts: Fonts): Shape {
   const sign = row.is === 'note' ? signShapeOf(row, lanes, fonts) : undefined;
@@ -113,10 +90,11 @@ function arrowShape(row: ArrowRow, wrapped: WrappedText, lanes: Lanes, fonts: Fo
     ? drawnSideOf(row, row.to, -direction, lanes)
     : targetX - direction * endGapPx(row, wrapped, lanes, fonts);
   const labelX = labelCentre(row, wrapped.widthPx, row.end === 'cross' ? x : targetX, lanes);
+  // On a short arrow, the envelope is below the label.
+  const isAboveEnvelope = row.end === 'envelope' && Math.abs(x - labelX) < wrapped.widthPx / 2 + REMARK_GAP_PX - 1;
+  const liftPx = isAboveEnvelope ? 2 * LABEL_LIFT_PX : LABEL_LIFT_PX;
   const text =
-    row.sharesLabel === true
-      ? labelAt(NO_TEXT, labelX, 0)
-      : labelAt(wrapped, labelX, -LABEL_LIFT_PX - wrapped.heightPx);
+    row.sharesLabel === true ? labelAt(NO_TEXT, labelX, 0) : labelAt(wrapped, labelX, -liftPx - wrapped.heightPx);
   const line = { left: Math.min(startX, x), right: Math.max(startX, x), top: -1, bottom: 1 };
   const halfPx = END_PX[row.end];
   const end = boxAt(row.end === 'head' ? x - direction * halfPx : x, -halfPx, 2 * halfPx, 2 * halfPx);

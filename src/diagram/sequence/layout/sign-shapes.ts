@@ -3,7 +3,7 @@ import type { NoteRow } from '../../content/sequence/rows';
 import { NAME_PAD_PX, isMarkerRow } from './block-widths';
 import { boxAt, centreY, labelAt, padded } from './metrics';
 import type { Fonts } from './metrics';
-import type { Shape } from './row-shapes';
+import type { Shape } from './shape';
 import type { Lanes } from './spread-lanes';
 
 const MARKER_PX = { width: 16, height: 4 };

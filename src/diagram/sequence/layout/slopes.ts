@@ -7,7 +7,7 @@ import { overlap } from '../../layout/occupied';
 import { centreX, centreY, moved, padded, unionOf } from './metrics';
 import type { Box, Label } from './metrics';
 import { drawnSideOf, sideOf } from './row-shapes';
-import type { Shape } from './row-shapes';
+import type { Shape } from './shape';
 import { crosses, distanceToSegment, lowered, pointOn } from './segments';
 import type { Segment } from './segments';
 import type { Lanes } from './spread-lanes';
