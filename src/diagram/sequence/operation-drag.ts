@@ -14,21 +14,28 @@ const MIN_ROW_US = 1_000;
 
 /** Returns the invocation that a row shows, or that has sent its request. A retry belongs to its timer instead. */
 export function operationOfRow({ kind, cause, node }: Columns, row: Row): number | undefined {
-  if (row.is === 'note') return row.events.find((event) => kind[event] === KIND.invoke);
-  const origin = cause[row.send] ?? -1;
-  return kind[origin] === KIND.invoke && node[origin] === node[row.send] ? origin : undefined;
+  if (row.is === 'note' && row.look !== 'departure') return row.events.find((event) => kind[event] === KIND.invoke);
+  const send = startOf(row);
+  const origin = cause[send] ?? -1;
+  return kind[origin] === KIND.invoke && node[origin] === node[send] ? origin : undefined;
 }
 
 /** The handle of an operation is its note or its request, with the lifeline at the request's tail. */
 export function operationAt(columns: Columns, layout: SequenceLayout, hit: SequenceHit): number | undefined {
   const row = layout.diagram.rows[hit.row];
   if (row === undefined) return undefined;
-  const isAtTail = hit.part === 'lifeline' && row.is === 'arrow' && row.from === hit.lane;
+  const isAtTail = hit.part === 'lifeline' && tailLaneOf(row) === hit.lane;
   return isAtTail || hit.part === row.is ? operationOfRow(columns, row) : undefined;
 }
 
-export function rowY({ ys, shapes }: SequenceLayout, row: number): number {
-  return ys[row]! + centreY(shapes[row]!.body);
+function tailLaneOf(row: Row): number | undefined {
+  if (row.is === 'note') return row.look === 'departure' ? row.position : undefined;
+  return row.departure === undefined ? row.from : undefined;
+}
+
+/** A sloped message starts at its departure. */
+export function rowY({ boxes, ys, shapes }: SequenceLayout, row: number): number {
+  return boxes[row]!.slope?.y1 ?? ys[row]! + centreY(shapes[row]!.body);
 }
 
 /**

@@ -20,7 +20,11 @@ const SCALE_STEP = 1.08;
 /** Returns the largest scale at which the whole diagram is visible, or else at least its width. */
 export function fitSequence(whole: SequenceDiagram, size: Size, maxScale: number, fonts: Fonts): FittedSequence {
   const atScale = (scale: number): FittedSequence => {
-    const viewport = { widthPx: Math.floor(size.widthPx / scale), heightPx: Math.floor(size.heightPx / scale) };
+    const viewport = {
+      widthPx: Math.floor(size.widthPx / scale),
+      heightPx: Math.floor(size.heightPx / scale),
+      hasFixedScale: true,
+    };
     return { scale, viewport, layout: layOutSequence(whole, viewport, fonts) };
   };
   const smallest = atScale(MIN_SCALE);
@@ -29,7 +33,8 @@ export function fitSequence(whole: SequenceDiagram, size: Size, maxScale: number
   // A diagram that scrolls is enlarged less, so that its cause and its result are more often in view together.
   for (let scale = scrolls ? Math.sqrt(maxScale) : maxScale; scale > MIN_SCALE; scale /= SCALE_STEP) {
     const fitted = atScale(scale);
-    if (fitsWidth(fitted) && (scrolls || fitted.layout.excessPx <= 0)) return fitted;
+    const keepsBlocks = fitted.layout.lanes.blocks.length >= smallest.layout.lanes.blocks.length;
+    if (fitsWidth(fitted) && keepsBlocks && (scrolls || fitted.layout.excessPx <= 0)) return fitted;
   }
   return smallest;
 }

@@ -11,6 +11,7 @@ import { sequenceHighlight } from '../../../src/diagram/sequence/highlight';
 import { sequenceHit } from '../../../src/diagram/sequence/hit';
 import { layOutSequence } from '../../../src/diagram/sequence/layout/plan';
 import type { SequenceLayout } from '../../../src/diagram/sequence/layout/plan';
+import { operationAt, rowY } from '../../../src/diagram/sequence/operation-drag';
 import { rowName } from '../../../src/diagram/sequence/row-name';
 import { causeHighlight } from '../../../src/trace/highlight';
 import { KIND, nodeOf } from '../../../src/trace/trace';
@@ -73,6 +74,14 @@ describe('a slope', () => {
       expect.stringMatching(/^east to west: Update cart: milk/),
       expect.stringMatching(/^west to east: Update cart: eggs/),
     ]);
+  });
+
+  test('of a request is a handle of its operation, at its dot too', () => {
+    const [{ trace }, layout] = [storyNamed('log-first-claim-wins'), lessonLayout('log-first-claim-wins')];
+    const { x1, y1, x2, y2 } = layout.boxes.find(({ slope }) => slope !== undefined)!.slope!;
+    const invoke = eventsOf(trace, KIND.invoke).find((event) => nodeOf(trace, event) === 'alice');
+    for (const hit of [sequenceHit(layout, x1, y1), sequenceHit(layout, (x1 + x2) / 2, (y1 + y2) / 2)])
+      expect([operationAt(trace, layout, hit), rowY(layout, hit.row)]).toEqual([invoke, y1]);
   });
 
   test('is horizontal when it is sent, and travels down its line when it arrives', () => {

@@ -1,6 +1,7 @@
 /** Draws the periods of the lanes. Their names are rows. */
 import type { Block } from '../../content/sequence/rows';
 import { blockBox, isOutage } from '../layout/block-boxes';
+import { padded } from '../layout/metrics';
 import type { Box } from '../layout/metrics';
 import type { SequenceLayout } from '../layout/plan';
 import { node, rect } from './svg-node';
@@ -23,6 +24,7 @@ export function drawBlocks(layout: SequenceLayout): SvgNode[] {
   const boxes = ordered.map((block) => blockBox(layout, block));
   return ordered.flatMap((block, k) => [
     rect(`seq-block ${blockClass(block) || (isWide ? '' : 'seq-narrow')}`, boxes[k]!, 2),
+    ...(block.end === undefined ? [openEnd(boxes[k]!)] : []),
     ...repeatedLabels(layout, block, boxes[k]!, boxes.slice(k + 1)),
   ]);
 }
@@ -32,6 +34,11 @@ export function blockClass({ isMinor, kind }: Pick<Block, 'isMinor' | 'kind'>): 
   if (kind === 'down') return 'seq-outage down';
   if (kind === 'timer') return 'seq-timer';
   return kind === 'slow' || isOutage({ kind }) ? 'seq-outage' : '';
+}
+
+/** Covers the lower border of a block that continues, because that border would look like its end. */
+function openEnd({ left, right, bottom }: Box): SvgNode {
+  return rect('seq-paper', padded({ left, right, top: bottom, bottom }, 1, 2));
 }
 
 function barLayerOf({ kind }: Block): number {

@@ -46,6 +46,8 @@ interface Viewport {
   readonly widthPx: number;
   /** Without it, the picture ends below its last row. */
   readonly heightPx?: number | undefined;
+  /** True if the view does not scale a wider picture down, so that it would scroll sideways. */
+  readonly hasFixedScale?: boolean;
 }
 
 export interface SequenceLayout extends Plan {
@@ -106,7 +108,7 @@ function fittedPlan(diagram: SequenceDiagram, viewport: Viewport, setup: Setup):
   const { heightPx = 0, widthPx } = viewport;
   const larger = { widthPx: Math.ceil(widthPx / FITTED_SCALE), heightPx: heightPx / FITTED_SCALE };
   const mayFit = plan.excessPx <= larger.heightPx - heightPx && plan.lanes.widthPx <= larger.widthPx;
-  if (plan.excessPx <= 0 || !mayFit) return plan;
+  if (plan.excessPx <= 0 || !mayFit || viewport.hasFixedScale === true) return plan;
   const shrunk = planRows(diagram, larger, setup);
   return shrunk.excessPx <= 0 ? { ...shrunk, excessPx: plan.excessPx } : plan;
 }
