@@ -200,7 +200,8 @@ test('the shop restarts before the retry, the key applies too, and Reset is one 
     await act(page, change(/^shop at/, 'Crash and restart'), { banner: restart });
     expect(await page.getByRole('button', { name: 'Reset' }).count()).toBe(0);
   }
-  await inBoth(keys('End'), { verdict: like(/twice/), rule: original.rule });
+  await inBoth(keys('End'), { verdict: like(/^The shop crashes and restarts/), rule: original.rule });
+  expect(await player.locator('.p-verdict').innerText()).toContain('twice');
   const both = await inBoth(toggle, { banner: `${restart}; Idempotency key on`, rule: original.rule });
   expect(await player.locator('.p-stage').textContent()).toMatch(/crashed\s*5.ms/);
   expect(await player.locator('.column-figure text', { hasText: 'alice pays 10' }).count()).toBe(1);
