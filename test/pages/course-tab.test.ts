@@ -40,7 +40,7 @@ function exposeOffstage(): void {
 
 /** Returns the place and the text of each visible leaf element. */
 function layoutOf(page: Page): Promise<string[]> {
-  return page.locator('#app *:visible').evaluateAll((elements) =>
+  return page.locator('#app :not(.unseen):visible').evaluateAll((elements) =>
     elements
       .filter((each) => each.childElementCount === 0)
       .map((each) => {
@@ -68,10 +68,15 @@ test('a prepared lesson is imperceptible, and then looks as in a new page', asyn
   expect(headings).not.toContain(title);
   expect(progress()).not.toContain(WITH_KEY);
 
+  // The debounced announcement of the first step would replace that of the title.
+  await page.waitForFunction(
+    () => (Reflect.get(globalThis, 'offstage') as ShadowRoot).querySelector('#app > .unseen')?.textContent,
+  );
   await page.keyboard.press('j');
   await shows(WITH_KEY);
   const fresh = await (await sharedBrowser()).newPage({ viewport: LAPTOP, reducedMotion: 'reduce' });
   onTestFinished(() => fresh.close());
+  await page.getByRole('status').filter({ hasText: title }).waitFor();
   await expect.poll(progress).toContain(WITH_KEY);
   await page.locator('fl-chapter-page article').waitFor();
   await connectView(fresh, site, (await lessonWindow(WITH_KEY)).window);

@@ -27,6 +27,7 @@ import type { ViewScope } from '../ui/view-scope';
 import { setStepCounter } from '../ui/step-label';
 import { closeChangeMenu } from '../ui/change-menu/change-menu';
 import { prepareNextAtRest } from './prepare-next';
+import { updatePanelsIn } from './page/offstage';
 
 export interface App {
   receive(message: HostMessage): void;
@@ -34,6 +35,8 @@ export interface App {
   activate(keys: readonly KeyboardEvent[]): void;
   /** Whether the view has rendered its first picture, or the problem that prevents it. */
   isDrawn(): boolean;
+  /** Call after the first frame of a view that was drawn off screen. */
+  onAppeared(): void;
 }
 
 export function startApp(scope: ViewScope, api: ViewApi): App {
@@ -99,9 +102,15 @@ export function startApp(scope: ViewScope, api: ViewApi): App {
     activate(keys) {
       setStepCounter((event) => stepPosition(store, event).row);
       scope.onEnd(closeChangeMenu);
-      if (store.run !== undefined) services.frames.nextFrame(side.render);
-      scheduler.requestRender();
       for (const event of keys) onKeyDown(event);
+    },
+    onAppeared() {
+      // A prepared view has named its steps with the counter of the previous view.
+      scheduler.requestRender();
+      scheduler.requestSideRender();
+      updatePanelsIn(root);
+      // No page has loaded, so a screen reader would not notice the new lesson.
+      if (store.notice === '') store.announce(root.querySelector('h1')?.textContent.trim() ?? '');
     },
     isDrawn: watchFirstPicture(services),
   };

@@ -43,11 +43,12 @@ export function withPrefetch(channel: Channel, feed: Feed): PrefetchingChannel {
   }
 
   async function postWithResponses(message: Complete, run: LiveRun): Promise<boolean> {
-    const [startedFor, notes] = [page, run.notes];
+    const [startedFor, { notes, ghost }] = [page, run];
     const prefetched = await responsesTo(channel, requestsFor(run, message.total));
     if (page !== startedFor) return false;
-    // The story includes the events that have notes, so new notes make it stale.
-    return channel.post(run.notes === notes ? { ...message, prefetched } : message);
+    // The story includes the events that have notes and those of the verdict, which comes with the ghost.
+    const isCurrent = run.notes === notes && run.ghost === ghost;
+    return channel.post(isCurrent ? { ...message, prefetched } : message);
   }
 }
 

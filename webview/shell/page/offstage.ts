@@ -32,15 +32,16 @@ export function createOffstage(): Offstage {
 
 /** Moves a view into the place of another one. */
 export function replaceRoot(previous: HTMLElement, next: HTMLElement): void {
-  const elements = descendantsOf(next);
   // An element loses its scroll position when it moves.
-  const scrolled = elements
+  const scrolled = descendantsOf(next)
     .filter((element) => element instanceof HTMLElement && (element.scrollTop !== 0 || element.scrollLeft !== 0))
     .map((element) => ({ element, top: element.scrollTop, left: element.scrollLeft }));
   previous.replaceWith(next);
   for (const { element, top, left } of scrolled) element.scrollTo({ top, left, behavior: 'instant' });
-  // Off screen, a panel has named its steps with the counter of the previous view.
-  for (const element of elements) if (element instanceof LitElement) element.requestUpdate();
+}
+
+export function updatePanelsIn(root: HTMLElement): void {
+  for (const element of descendantsOf(root)) if (element instanceof LitElement) element.requestUpdate();
 }
 
 function descendantsOf(parent: ParentNode): Element[] {

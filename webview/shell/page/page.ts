@@ -11,6 +11,7 @@ import { startApp } from '../app';
 import type { App } from '../app';
 import { createOffstage, replaceRoot } from './offstage';
 import { limitRepeatedPresses } from './repeated-press';
+import { afterFrame } from '../../store/after-frame';
 
 /** What the page has received before this bundle ran. */
 export interface PageStart {
@@ -82,10 +83,11 @@ export function startPage(firstRoot: HTMLElement, { api, messages, keys }: PageS
     showWhenDrawn();
   }
 
-  function show({ root, deferred }: MountedView): void {
+  function show({ root, app, deferred }: MountedView): void {
     replaceRoot(rootOnScreen, root);
     rootOnScreen = root;
     for (const action of deferred.splice(0)) action();
+    afterFrame(app.onAppeared);
   }
 
   function startView(root: HTMLElement, slot: number | undefined): MountedView {
