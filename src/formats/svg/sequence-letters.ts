@@ -1,7 +1,7 @@
 /** Places the letters of remarks beside the rows of a sequence diagram. */
 import type { Row } from '../../diagram/content/sequence/rows';
 import type { TextFrame } from '../../diagram/content/text-frame';
-import { createShapeIndex, shapeOfExtent } from '../../diagram/layout/shapes';
+import { createShapeIndex, shapeOfExtent, shapeOfLine } from '../../diagram/layout/shapes';
 import { COST } from '../../diagram/placement/obstacles';
 import { eventsOfStep } from '../../diagram/sequence/highlight';
 import { centreY } from '../../diagram/sequence/layout/metrics';
@@ -10,7 +10,7 @@ import { badgeBox } from '../../diagram/sequence/layout/row-boxes';
 import type { RowBox } from '../../diagram/sequence/layout/row-boxes';
 import { isHidden } from '../../diagram/structure/rows';
 import { KIND } from '../../trace/trace';
-import { placeLetter, positionsAround } from './letters';
+import { placeLetter, pointBetween, positionsAround } from './letters';
 import type { LetterPosition, PlacedLetter } from './letters';
 import type { SvgLetter } from './options';
 import type { Explanation } from '../../trace/span-report/explanation';
@@ -20,9 +20,8 @@ interface Story extends Pick<TextFrame, 'axis' | 'scene'> {
   readonly spans?: { readonly explanation: Explanation } | undefined;
 }
 
-export interface RowLetter extends PlacedLetter {
-  readonly row: number;
-}
+/** The points of a sloped message at which a leader line can end. The slopes of a broadcast share their start. */
+const SLOPE_SHARES = [0.85, 0.7, 0.5];
 
 /** `badges` are the numbers of the scenario's notes, which keep their places. */
 export function sequenceLetters(
@@ -30,15 +29,17 @@ export function sequenceLetters(
   { boxes, diagram, headsPx, heightPx, widthPx }: SequenceLayout,
   letters: readonly SvgLetter[] = [],
   badges: readonly { readonly row: number }[] = [],
-): RowLetter[] {
+): PlacedLetter[] {
   if (letters.length === 0) return [];
   const obstacles = createShapeIndex(false);
   const taken = [...boxes.flatMap(({ parts }) => parts), ...badges.map(({ row }) => badgeBox(boxes, row, 0, widthPx))];
   for (const box of taken) obstacles.add(shapeOfExtent(box), COST.label);
+  for (const { x1, y1, x2, y2 } of boxes.flatMap(({ slope }) => slope ?? []))
+    obstacles.add(shapeOfLine(x1, y1, x2, y2, 1), COST.arrow);
   const bounds = { left: 0, right: widthPx, top: headsPx, bottom: heightPx };
   return letters.flatMap((letter) => {
     const row = rowOf(story, diagram.rows, letter.event);
-    return row < 0 ? [] : { ...placeLetter(letter, positionsBeside(boxes[row]!), obstacles, bounds), row };
+    return row < 0 ? [] : placeLetter(letter, positionsBeside(boxes[row]!), obstacles, bounds);
   });
 }
 
@@ -66,7 +67,12 @@ function substitutesFor(story: Story, event: number): (other: number) => boolean
   return (other) => node[other] === node[event] && step.includes(other);
 }
 
-function positionsBeside({ parts }: RowBox): LetterPosition[] {
+function positionsBeside(box: RowBox): LetterPosition[] {
+  if (box.slope !== undefined) {
+    const { x1, y1, x2, y2 } = box.slope;
+    return SLOPE_SHARES.flatMap((share) => positionsAround(pointBetween({ x: x1, y: y1 }, { x: x2, y: y2 }, share)));
+  }
+  const parts = box.parts.length > 0 ? box.parts : [box];
   const rightmost = parts.reduce((a, b) => (b.right > a.right ? b : a));
   const leftmost = parts.reduce((a, b) => (b.left < a.left ? b : a));
   return [

@@ -41,7 +41,7 @@ export function sequenceHtml(name: string, open: OpenRun, columnPx: number, note
   const pictures = sheets.map((sheet, k) => {
     const ownBadges = badges.filter(({ row }) => row >= sheet.from && row < sheet.to);
     const nodes = drawSequence(layout, { ...step, badges: ownBadges });
-    nodes.splice(-1, 0, ...letterNodes(letters.filter(({ row }) => row >= sheet.from && row < sheet.to)));
+    nodes.splice(-1, 0, ...letterNodes(letters.filter(({ y }) => y >= sheet.top && y < sheet.bottom)));
     const label = k === 0 ? name : `${name}, continued`;
     const viewBox = `0 0 ${px(layout.widthPx)} ${px(layout.headsPx + sheet.bottom - sheet.top)}`;
     const className = isWide ? 'p-picture p-whole-width' : 'p-picture';

@@ -19,7 +19,7 @@ import { unpackLines } from './packed-lines';
 import type { SequenceLayout } from '../../diagram/sequence/layout/plan';
 import { lettersOfNotes } from '../../formats/svg/letters';
 import { sequenceLetters } from '../../formats/svg/sequence-letters';
-import type { RowLetter } from '../../formats/svg/sequence-letters';
+import type { PlacedLetter } from '../../formats/svg/letters';
 
 export interface OpenSequence {
   readonly whole: SequenceDiagram;
@@ -29,7 +29,7 @@ export interface OpenSequence {
   /** Returns the numbers of some notes, at their rows of the whole diagram. */
   badgesOf(notes: readonly SvgNote[]): ReturnType<typeof badgesOf>;
   /** Returns the letters of the remarks up to the event `last`. */
-  lettersIn(layout: SequenceLayout, last: number, badges?: ReturnType<typeof badgesOf>): RowLetter[];
+  lettersIn(layout: SequenceLayout, last: number, badges?: ReturnType<typeof badgesOf>): PlacedLetter[];
   headsAt(diagram: SequenceDiagram, last: number): readonly HeadFacts[];
 }
 
