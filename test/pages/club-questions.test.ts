@@ -1,9 +1,9 @@
 // @module-tag slow
 /** Follows a moderator's scenarios through the insertion, the export and the printed page, in both diagrams. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import MarkdownIt from 'markdown-it';
 import type { Locator } from 'playwright-core';
@@ -76,7 +76,11 @@ async function insertAll(view: DiagramView): Promise<string> {
   }
   await settled(window.documents.find(notes)!.save());
   expect([window.alerts, window.logged]).toEqual([[], []]);
-  for (const uri of window.disk.uris()) writeFileSync(join(folder, basename(uri.path)), window.disk.read(uri));
+  for (const uri of window.disk.uris()) {
+    const path = join(folder, uri.path.slice(FOLDER.length));
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, window.disk.read(uri));
+  }
   return folder;
 }
 
@@ -88,13 +92,16 @@ function badgePlaces(picture: Locator, view: DiagramView): Promise<string[]> {
     for (const badge of element.querySelectorAll('.badge-number, .seq-badge-number')) {
       const { x, y, width, height } = badge.getBoundingClientRect();
       const distanceTo = (target: Element): number => {
-        const { left, right, top, bottom } = target.getBoundingClientRect();
+        // The row of a sloped message is at its arrowhead, and its label can be far above.
+        const slopeEnd = target.querySelector(':scope:not(:has(.seq-line)) > .seq-arrowhead');
+        const { left, right, top, bottom } = (slopeEnd ?? target).getBoundingClientRect();
         const across = Math.max(0, left - x - width / 2, x + width / 2 - right);
         // A number is beside its row, so the vertical distance matters most.
         return isSequence ? across / 10 + Math.abs((top + bottom) / 2 - y - height / 2) : across;
       };
       const [nearest] = targets.toSorted((a, b) => distanceTo(a) - distanceTo(b));
-      for (const number of badge.textContent.split(',')) places[Number(number) - 1] = nearest!.textContent;
+      for (const number of badge.textContent.split(','))
+        places[Number(number) - 1] = nearest!.textContent || nearest!.ariaLabel!;
     }
     return places;
   }, view === 'sequence');
