@@ -45,6 +45,8 @@ async function loadProblems(paths: readonly string[], imports: 'real' | 'stubs')
     outdir: 'unused',
     format: 'cjs',
     target: 'node20',
+    // A new context cannot run `import()`.
+    supported: { 'dynamic-import': false },
     packages: 'external',
     external: ['*.ttf'],
     ignoreAnnotations: true,
@@ -52,7 +54,7 @@ async function loadProblems(paths: readonly string[], imports: 'real' | 'stubs')
     plugins: imports === 'stubs' ? [stubImports] : [],
   });
   const stubs = Object.fromEntries(PLATFORM_GLOBALS.map((name) => [name, stub]));
-  const context = createContext({ ...stubs, TextDecoder, TextEncoder, URL });
+  const context = createContext({ ...stubs, AbortController, TextDecoder, TextEncoder, URL });
   const bundle = outputFiles.find(({ path }) => path.endsWith('.js'))!.text;
   runInContext(bundle, context, 'bundle.js');
   const problems = warnings.map(({ location, text }) => `${location?.file}: ${text}`);
