@@ -49,7 +49,7 @@ export interface BuiltDeck {
   readonly deck: Deck;
   /** The pages that could not be built, each with its title and the cause. */
   readonly errors: readonly string[];
-  /** The files of a folder that have no page, the diagrams that are broken or beyond the limit, and the reasons. */
+  /** The files without a page, the broken or excess diagrams and the remarks without an event, with the reasons. */
   readonly omissions: readonly string[];
   /** The `omissions`, what pages omit, and which data of a recording the file contains. */
   readonly warnings: readonly string[];
@@ -100,7 +100,7 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
   }
   const answers = await addAnswers(list, built, entries, addEntry);
   omissions.push(...(answers?.omissions ?? []).filter((each) => !excess.includes(each)));
-  omissions.push(...list.omittedDiagrams);
+  omissions.push(...list.omittedDiagrams, ...list.detachedRemarks);
   if (isDocument || added.diagrams.length > 0)
     warnings.push(...(await variantsWithoutOriginal([...list.sources.values()], environment)));
   warnings.push(...(await documentNotesWarnings(files, environment)));

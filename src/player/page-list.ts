@@ -40,6 +40,8 @@ export interface PageList {
   readonly warnings: string[];
   /** The diagrams of Markdown files that cannot be shown, each with its location and the cause. */
   readonly omittedDiagrams: string[];
+  /** The remarks that have lost their event. The two diagrams of a run report the same ones. */
+  readonly detachedRemarks: Set<string>;
   readonly textLinks: TextLink[];
   readonly predictions: AskedPrediction[];
   /** The ids of the pages that show a recording. */
@@ -79,6 +81,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     errors,
     warnings,
     omittedDiagrams: [],
+    detachedRemarks: new Set(),
     textLinks: [],
     predictions: [],
     recordings,

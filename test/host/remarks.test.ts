@@ -299,6 +299,8 @@ describe('letters', () => {
       expect.stringContaining(message),
     ]);
     expect(JSON.stringify(deck.pages).match(/Kept/g)).toHaveLength(1);
+    await run('present', uriOf('ddia.md'));
+    expect(window.alerts.slice(1)).toEqual([expect.stringContaining(message)]);
   });
 
   test('Refresh removes a copy and moves a stray remark only on request', async () => {

@@ -56,7 +56,7 @@ export function damageWarnings(remarks: readonly InsertedRemark[]): string[] {
     .filter(({ isDamaged, picture }) => isDamaged && picture !== undefined)
     .map(
       ({ line }) =>
-        `The remark at line ${line + 1} has no mark in its diagram, because its comment is damaged or missing.`,
+        `The remark at line ${line + 1} is not attached to an event, because its comment is damaged or missing.`,
     );
 }
 

@@ -102,7 +102,7 @@ export async function addMarkdown(
     remarks: createRemarkCards(
       { markdown, leaves, pictures, linesOf, includesLine },
       { pictures, anchors },
-      (warning) => list.warnings.push(`${fileName}: ${warning}`),
+      (warning) => list.detachedRemarks.add(`${fileName}: ${warning}`),
     ),
   };
   const name = fileName.replace(/\.\w+$/, '');
