@@ -240,6 +240,15 @@ test('prints every diagram with its notes, and the answers at the end', async ()
   expect(text).not.toMatch(/need a browser|Diagram and notes/);
 });
 
+test('a printout keeps each table row on one sheet', { tags: 'slow' }, async () => {
+  writeFileSync(join(folder, 'table.md'), '| Problem |\n| --- |\n| Lost reply |\n');
+  execFileSync(process.execPath, [CLI, 'export', 'table.md', '--out', 'table-club.html'], { cwd: folder });
+  const page = await open({ ...PROJECTOR, javaScriptEnabled: false }, '', 'table-club.html');
+  await page.emulateMedia({ media: 'print' });
+  const row = page.getByRole('row', { name: 'Lost reply' });
+  expect(await row.evaluate((element) => getComputedStyle(element).breakInside)).toBe('avoid');
+});
+
 test('without scripts, says that the steps need a browser, and folds the outcomes', async () => {
   const page = await open({ ...PHONE, javaScriptEnabled: false });
   const [main, diagrams] = [page.getByRole('main'), page.getByRole('img', { name: 'Space-time diagram' })];

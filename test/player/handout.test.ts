@@ -66,12 +66,14 @@ function sheetsOf(html: string): string[] {
 test('a lesson starts with its picture, and its second diagram repeats no text', async () => {
   const block = '```faultline\nscenario: reply-lost\nview: sequence\ncaption: Our caption.\n```';
   const [pages, questions] = sheetsOf(await handout(`${LINK}\n\n${block}`));
-  const parts = /(?:Space-time|Sequence) diagram(?=")|<b>Note 1|In practice|Our caption|Which change would/g;
+  const parts =
+    /(?:Space-time|Sequence) diagram(?=")|<b>Note 1|In practice|earlier diagram|Our caption|Which change would/g;
   expect(pages!.match(parts)).toEqual([
     'Space-time diagram',
     '<b>Note 1',
     'In practice',
     'Sequence diagram',
+    'earlier diagram',
     'Our caption',
   ]);
   expect(questions!.match(parts)).toEqual(['Which change would']);

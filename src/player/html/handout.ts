@@ -36,6 +36,8 @@ const ANSWER_START = '<details><summary>Answer</summary>';
 const FINAL_FOLD = /<\/details>(?:\s*<\/\w+>)*\s*$/;
 const ANSWER_REFERENCE = `<p class="p-print-only"><small>This is question ${QUESTION_NUMBER}. The answers are at the end.</small></p>`;
 
+const EARLIER_NOTES = '<p class="p-sheet-details">See the notes at the earlier diagram of this run.</p>';
+
 const NOTICE =
   '<p class="p-notice p-screen-only">The steps and what-ifs need a browser with JavaScript. On an iPhone, open a link to this file in Safari.</p>';
 
@@ -249,8 +251,11 @@ function sheetHtml(picture: Html, text: Html): Html {
 function repeatedRunHtml(open: PrintedRun, earlier: readonly Run[]): Html {
   const keyOf = ({ event, html }: Note): string => `${event} ${html}`;
   const printed = new Set(earlier.flatMap(({ notes }) => notes.map(keyOf)));
-  const notes = listedNotesOf(open.run).filter((note) => !printed.has(keyOf(note)));
-  return sheetHtml(messagesHtml(diagramName(open.view), open), notesHtml(open, notes));
+  const listed = listedNotesOf(open.run);
+  const notes = listed.filter((note) => !printed.has(keyOf(note)));
+  // The sheet can have the notes of another run, with the same numbers and letters.
+  const reference = notes.length < listed.length ? EARLIER_NOTES : '';
+  return sheetHtml(messagesHtml(diagramName(open.view), open), reference + notesHtml(open, notes));
 }
 
 function verdictHtml({ scene }: OpenRun): Html {
