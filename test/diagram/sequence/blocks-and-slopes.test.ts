@@ -97,6 +97,17 @@ describe('a slope', () => {
     expect(tips).toEqual([...new Set(tips)].sort((a, b) => a - b));
   });
 
+  test('starts at the same point as the other delayed message of its broadcast', () => {
+    const starts = drawn('own-write-vanishes', 'seq-slope').map((line) => numberOf(line, 'y1'));
+    expect(starts).toEqual([starts[0], starts[0]]);
+  });
+
+  test('starts during a pause for each request that waits for its end', () => {
+    const layout = lessonLayout('retry-storm');
+    const resumeY = layout.ys[namesOf(layout).indexOf('server: end of “paused”')]!;
+    expect(drawn('retry-storm', 'seq-slope').filter((line) => numberOf(line, 'y1') < resumeY)).toHaveLength(3);
+  });
+
   test.each(['eventually-consistent', 'quorum-majority'])('is not used for the merely slow messages of %s', (id) => {
     expect(drawn(id, 'seq-slope')).toEqual([]);
   });

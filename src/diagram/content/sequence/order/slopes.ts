@@ -18,6 +18,7 @@ export interface SlopedRows {
 
 /**
  * A message slopes if it is delayed and a later message reaches its receiver first, or if the sort cannot put its ends in one row.
+ * The messages that are delayed together with it slope too, if all of them fit.
  * A message of the `background` stays horizontal, because its slope would cross the rows that explain the result.
  */
 export function sortWithSlopes(
@@ -26,8 +27,7 @@ export function sortWithSlopes(
   facts: RunFacts,
   background: ReadonlySet<number> | undefined,
 ): SlopedRows {
-  const { columns } = frame.scene;
-  const { kind, t } = columns;
+  const { kind, t } = frame.scene.columns;
   const deliveries = entries.flatMap(({ send, statement }) => {
     if (send?.role !== 'send' || statement.is !== 'arrow' || statement.from === statement.to) return [];
     const { message } = statement as MessageLine;
@@ -41,7 +41,31 @@ export function sortWithSlopes(
   };
   const isOvertaken = (message: Message): boolean =>
     message.isDelayed && deliveries.some((other) => overtakes(other, message));
-  const rows = sortEntries(entries, { ...facts, splitSends: uncrowdedSends(eligible.filter(isOvertaken)) });
+  const overtaken = uncrowdedSends(eligible.filter(isOvertaken));
+  const sorted = slopedRowsOf(frame, sortEntries(entries, { ...facts, splitSends: overtaken }), eligible);
+  const sloped = eligible.filter(({ send }) => sorted.slopedSends.has(send));
+  const companions = eligible.filter(
+    (message) => !sorted.slopedSends.has(message.send) && sloped.some((other) => isDelayedWith(frame, message, other)),
+  );
+  if (companions.length === 0) return sorted;
+  const splitSends = new Set([...overtaken, ...companions.map(({ send }) => send)]);
+  const extended = slopedRowsOf(frame, sortEntries(entries, { ...facts, splitSends }), eligible);
+  return [...sloped, ...companions].every(({ send }) => extended.slopedSends.has(send)) ? extended : sorted;
+}
+
+/** Whether a delayed message leaves or arrives together with another. Beside a slope, a horizontal arrow seems to be sent later. */
+function isDelayedWith({ scene: { columns } }: TextFrame, message: Message, other: Message): boolean {
+  const leavesTogether = triggerOf(columns, message.send) === triggerOf(columns, other.send);
+  const arrivesTogether =
+    message.receiver.lane === other.receiver.lane && columns.t[message.end] === columns.t[other.end];
+  return message.isDelayed && (leavesTogether || arrivesTogether);
+}
+
+function slopedRowsOf(
+  { scene: { columns } }: TextFrame,
+  rows: readonly Row[],
+  eligible: readonly Message[],
+): SlopedRows {
   const split = new Set(rows.flatMap(({ entry, part }) => (part === 'send' ? entry.send!.place.event : [])));
   const sloped = eligible.filter(({ send }) => split.has(send));
   // If a handler keeps its note “sends …” for another message, that note already shows where its messages start.
