@@ -29,6 +29,8 @@ export interface Lesson {
   hasChecked?(invariants: readonly string[]): boolean;
   /** Returns the clauses of `Invariant.missingWork` for these invariants, by default for all. */
   missingWork?(invariants?: readonly string[]): readonly string[];
+  /** Describes the violation of a cumulative invariant at the end of the run. */
+  finalViolation?(invariant: string): string | undefined;
   order?(): EffectOrder | undefined;
   recoveries?(): readonly Recovery[] | undefined;
   sentence(): Sentence | undefined;

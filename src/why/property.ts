@@ -69,6 +69,11 @@ export function violationAt(scenario: Scenario, trace: Trace, event: number): Vi
   return { ...violation, notes: isExpected ? notesUntil(scenario, trace, event) : [] };
 }
 
+/** A verdict describes the whole run, so it has the final count of a violation that grows. */
+export function finalTextOf({ id, text }: Pick<Violation, 'id' | 'text'>, trace: Trace): string {
+  return trace.lesson?.finalViolation?.(id) ?? text;
+}
+
 /** The dependencies that the workload declares have priority over those that the model infers. */
 function evidenceFor({ world }: Scenario, trace: Trace, violation: number): readonly number[] {
   const declared = readDependencies(world, trace, violation);

@@ -19,6 +19,10 @@ function fixed(gesture: Gesture): Change {
   return () => gesture;
 }
 
+function move(operation: number, ms: number): Change {
+  return fixed({ do: 'move-operation', operation, atUs: ms * 1_000 });
+}
+
 /** Also checks that the player has the same verdict. */
 async function change(id: string, gestureIn: Change): Promise<Trial> {
   const original = await openBundled(id);
@@ -47,6 +51,11 @@ test.for<readonly [id: string, change: Change, work: EventRule]>([
     { kind: 'deliver', type: 'Update', from: 'south', node: 'west' },
   ],
   ['raft-stale-term', crash('s1', 208), { kind: 'deliver', ignored: 'stale term' }],
+  ['own-write-from-leader', move(1, 0), { kind: 'deliver', type: 'Read', node: 'leader' }],
+  ['own-write-from-leader', fixed({ do: 'remove-operation', operation: 1 }), { kind: 'return', result: 'hello' }],
+  ['quorum-linearizable', move(0, 511), { kind: 'return', result: 'pasta' }],
+  ['lease-expires-fenced', move(0, 15_611), { kind: 'deliver', ignored: 'fenced' }],
+  ['replication-semi-synchronous', move(2, 0), { kind: 'return', name: 'write', status: 'ok' }],
 ])('a change that removes the work of %s is gray, and states no rule', async ([id, gesture, work]) => {
   const original = (await openBundled(id)).run.trace;
   const { bar, run, draft } = await change(id, gesture);
@@ -61,8 +70,15 @@ test.for<readonly [id: string, change: Change]>([
   ['reply-lost-with-key', duplicate({ type: 'Charge' })],
   ['rebalance-partitions', duplicate({ type: 'Keys' })],
   ['two-channels-linearizable', crash('follower', 1)],
-])('an intended refusal or a harmless fault in %s stays green', async ([id, gesture]) => {
+  ['own-write-from-leader', move(1, 80)],
+])('an intended refusal or a harmless change in %s stays green', async ([id, gesture]) => {
   expect((await change(id, gesture)).bar!.kind).toBe('remedy');
+});
+
+test('a verdict counts the charges after the first violation too', async () => {
+  const { bar, run } = await change('reply-lost', duplicate({ type: 'Charge', nth: 2 }));
+  expect(matches(run.trace, { kind: 'send', type: 'Reply' })).toHaveLength(3);
+  expect(bar!.text).toMatch(/is duplicated\. alice is charged 3 times for order 1\.$/);
 });
 
 test('after any fault, two-channels-linearizable is green only if the worker publishes the file', async () => {

@@ -189,6 +189,7 @@ const chargedAtMostOnce: Invariant = {
   summary: 'No order is charged more than once, regardless of retries.',
   held: 'no order is charged twice',
   failure: 'an order is charged more than once',
+  isCumulative: true,
   see: 'ch8/unreliable-networks#idempotency-keys',
   when: 'always',
   check(view) {

@@ -1,6 +1,7 @@
 /** Derives the lesson of a scenario from its run, on first use after the run has finished. */
 import { runToEnd } from '../../base/job';
 import { MAX_CONTINUED_EVENTS } from '../../kernel/longer-run';
+import { worldView } from '../../kernel/world';
 import type { World } from '../../kernel/world';
 import { eventCaption } from '../../trace/labels/caption';
 import type { Sentence, Lesson } from '../../trace/lesson';
@@ -41,9 +42,15 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
     panels: onceOver(readPanels),
     hasChecked,
     missingWork: (invariants) => missingWorkOf(world, invariants),
+    finalViolation,
     hiddenVerdictReason,
     failsExpectation,
   };
+
+  function finalViolation(id: string): string | undefined {
+    const invariant = world.spec.model.invariants.find((each) => each.id === id && each.isCumulative);
+    return invariant?.check(worldView(world))?.text;
+  }
 
   function failsExpectation(): boolean {
     const placed = placement();

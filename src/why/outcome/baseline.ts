@@ -6,7 +6,7 @@ import type { Sentence } from '../../trace/sentence';
 import { lostQuorumText } from '../lost-quorum';
 import { workOf } from '../missing-work';
 import type { Work } from '../missing-work';
-import { violationsIn } from '../property';
+import { finalTextOf, violationsIn } from '../property';
 import { faultFreeKey } from './change';
 import { leadersOf } from './nodes';
 import { protectionIn, ruleOf, writtenKindOf } from './protection';
@@ -22,7 +22,9 @@ export interface Baseline {
   /** Whether the run has checked its rule. */
   readonly isChecked: boolean;
   readonly hasLeaderWithQuorum: boolean;
-  readonly workloadLength: number;
+  readonly workload: WorldSpec['workload'];
+  /** The indices of the operations that a control changes. */
+  readonly controlledOperations: readonly number[];
   readonly clocks: WorldSpec['clocks'];
   readonly faults: readonly FaultSpec[];
   /** The result of `faultFreeKey`. */
@@ -38,7 +40,7 @@ export interface Baseline {
 }
 
 export function baselineOf(original: ObservedRun): Baseline {
-  const { world } = original.scenario;
+  const { world, controls = [] } = original.scenario;
   const rule = ruleOf(original);
   const violations = violationsIn(original);
   const milestones = drawnMilestones(original);
@@ -49,12 +51,13 @@ export function baselineOf(original: ObservedRun): Baseline {
     rule,
     isChecked: original.trace.lesson?.hasChecked?.(rule.properties) === true,
     hasLeaderWithQuorum: leaders.length > 0 && !lostQuorumText(original.trace, leaders, milestones.electorate),
-    workloadLength: world.workload.length,
+    workload: world.workload,
+    controlledOperations: controls.flatMap(({ path: [key, index] }) => (key === 'workload' ? Number(index) : [])),
     clocks: world.clocks,
     faults: world.faults,
     setup: faultFreeKey(world),
     violated: violations.map(({ id }) => id),
-    violationTexts: violations.map(({ text }) => text),
+    violationTexts: violations.map((each) => finalTextOf(each, original.trace)),
     work: workOf(world, original.trace),
     isBundled: bundledVerdictOf(world) !== undefined,
     protection: protectionIn(original, rule),
@@ -62,6 +65,13 @@ export function baselineOf(original: ObservedRun): Baseline {
   };
 }
 
-export function hasAddedOperation({ scenario }: ObservedRun, { workloadLength }: Baseline): boolean {
-  return scenario.world.workload.length > workloadLength;
+export function hasAddedOperation({ scenario }: ObservedRun, { workload }: Baseline): boolean {
+  return scenario.world.workload.length > workload.length;
+}
+
+/** Whether the user has moved or removed an operation. A position of a control does not count. */
+export function hasRescheduledOperation({ scenario: { world } }: ObservedRun, baseline: Baseline): boolean {
+  const { workload, controlledOperations } = baseline;
+  if (world.workload.length !== workload.length) return world.workload.length < workload.length;
+  return workload.some(({ atUs }, k) => atUs !== world.workload[k]!.atUs && !controlledOperations.includes(k));
 }

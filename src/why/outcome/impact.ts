@@ -7,7 +7,7 @@ import { extraFaults, hasRepair, repairsOf } from '../fault-effect';
 import { lostQuorumText } from '../lost-quorum';
 import { missingMarkText, missingWorkText } from '../missing-work';
 import { unmatchedIn } from '../work-done';
-import { hasAddedOperation } from './baseline';
+import { hasAddedOperation, hasRescheduledOperation } from './baseline';
 import type { Baseline } from './baseline';
 import { faultFreeKey } from './change';
 import { caveatText } from './clauses';
@@ -100,8 +100,7 @@ function impactOf(run: ObservedRun, baseline: Baseline, judgement: Judgement, ha
     hasIdleRemedy(run, baseline),
   ].includes(true);
   const hasError = hasNewError(run, after, before);
-  // A position of the controls has the colour of its track.
-  const isByHand = hasAddedFault || hasRepair(run.scenario.world.faults, baseline.faults);
+  const isByHand = hasAddedFault || isEditedByHand(run, baseline, judgement);
   const harmsResult = hasAddedFault
     ? hasError || lacksResult
     : hasError && (isByHand || hasAddedOperation(run, baseline));
@@ -113,6 +112,12 @@ function impactOf(run: ObservedRun, baseline: Baseline, judgement: Judgement, ha
   const hasCheckedRule = judgement.isDecided && isChecked && hasCheckedWork && !isHarmed;
   const clients = clientDifferences(after, before);
   return { after, pairs, clients, nodes, missingWork, lostQuorum, isHarmed, hasCheckedRule };
+}
+
+/** A position of the controls has the colour of its track, and a written outcome may intend another workload. */
+function isEditedByHand(run: ObservedRun, baseline: Baseline, { grade, outcome }: Judgement): boolean {
+  if (hasRepair(run.scenario.world.faults, baseline.faults)) return true;
+  return grade === 'protected' && outcome === undefined && hasRescheduledOperation(run, baseline);
 }
 
 function lacksDecision(nodes: NodeDifference | undefined): boolean {
@@ -140,7 +145,8 @@ function missingWorkOf(
   const isDefinedByModel = world.model.invariants.some(
     (each) => each.missingWork && baseline.rule.properties.includes(each.id),
   );
-  const work = effect?.work ?? (faultFreeKey(world) === baseline.setup ? baseline.work : undefined);
+  const hasSettings = faultFreeKey({ ...world, workload: baseline.workload }) === baseline.setup;
+  const work = effect?.work ?? (hasSettings && !hasAddedOperation(run, baseline) ? baseline.work : undefined);
   return isDefinedByModel || nodes?.kind === 'leader' ? undefined : work && missingMarkText(run.trace, work);
 }
 

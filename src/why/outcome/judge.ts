@@ -10,6 +10,7 @@ import type { Recovery } from '../../trace/lesson';
 import { labelOf } from '../../trace/trace';
 import type { FaultEffect } from '../fault-effect';
 import { missingWorkText } from '../missing-work';
+import { finalTextOf } from '../property';
 import type { Violation } from '../property';
 import type { Baseline } from './baseline';
 import { faultFreeKey } from './change';
@@ -62,7 +63,7 @@ export function judgeRun(run: ObservedRun, baseline: Baseline, evidence: Evidenc
     return {
       id,
       event,
-      text,
+      text: finalTextOf({ id, text }, run.trace),
       label,
       faultEnd,
       atUs: run.trace.t[event]!,
