@@ -13,6 +13,8 @@ export interface EventRef extends EventSummary {
   readonly index: number;
   /** Returns the event in the words of the diagram. Absent for an event of another run. */
   readonly caption?: () => string;
+  /** Returns the label of a node whose id is in the event's details. */
+  readonly labelOfNode?: (id: string) => string | undefined;
   /** For a dequeued message: the number of others still in flight on the link, or queued with it at the paused node. */
   readonly behind?: number;
   /** For an operation checked against one object: its linearization point, or that it has none. */

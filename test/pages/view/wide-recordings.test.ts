@@ -103,3 +103,9 @@ test('an agent opens at its first model call, although the time table selects al
   await view.press('ArrowRight');
   await expect.poll(caption).toContain('calls search_docs');
 });
+
+test('the event list has the names of the lanes', async () => {
+  view = await stage.open({ ...LAPTOP, spans: read('agent-loop.json') });
+  await view.show('Event list');
+  await expect.poll(() => view.page.locator('fl-events-list .item .node').allTextContents()).toContain('coder (fixer)');
+});

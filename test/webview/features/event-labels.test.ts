@@ -161,3 +161,9 @@ describe('facts', () => {
     expect(displayed({ value: 'x'.repeat(100) })).toEqual([`{"Value":"${'x'.repeat(100)}"}`]);
   });
 });
+
+test('the facts of a message have the label of its receiver', () => {
+  const send = ref('send', 'GET', { labelOfNode: (id) => `coder (${id})` });
+  const { facts } = eventFacts(send, { msg: 1, to: 'fixer', type: 'GET', body: {} }, undefined);
+  expect(facts.slice(0, 2).map(({ value }) => value)).toEqual(['alice', 'coder (fixer)']);
+});

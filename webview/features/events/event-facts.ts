@@ -43,12 +43,14 @@ export function eventFacts(event: EventRef, detail: EventDetail | undefined, sen
 }
 
 function messageFacts(
-  { kind, node, other, label }: EventRef,
+  { kind, node, other, label, labelOfNode }: EventRef,
   fields: Fields,
   send: Fields | undefined,
 ): (Fact | FactRecord)[] {
-  const from = kind === 'send' ? node : (fields['from'] ?? other);
-  const to = kind === 'deliver' ? node : (fields['to'] ?? (kind === 'lose' ? node : other));
+  const nameOf = (id: Plain | undefined): Plain | undefined =>
+    typeof id === 'string' ? (labelOfNode?.(id) ?? id) : id;
+  const from = kind === 'send' ? node : (nameOf(fields['from']) ?? other);
+  const to = kind === 'deliver' ? node : (nameOf(fields['to']) ?? (kind === 'lose' ? node : other));
   return [
     ...fact('From', 'string', from),
     ...fact('To', 'string', to),

@@ -10,6 +10,7 @@ import type { Run } from '../store';
 import { fateOf, queuedBehind } from '../../../src/diagram/content/fate';
 import { isMessageEvent } from '../../../src/trace/kinds';
 import { hasAuthoredCrosses } from '../../../src/trace/authored';
+import { displayName } from '../../../src/trace/names';
 
 /** Collects what is known about event `i` without its details. */
 export function eventRef(run: Run, i: number): EventRef {
@@ -20,12 +21,13 @@ export function eventRef(run: Run, i: number): EventRef {
     return { index: i, t: columns.t[i]!, node: '', kind: 'note', label: '', unknownTo: run.seenBy.name };
   const fate = fateOf(run, i);
   const behind = queuedBehind(run, i);
-  const other = isMessageEvent(kind) && partner >= 0 ? columns.nodes[columns.node[partner]!]?.id : undefined;
+  const other = isMessageEvent(kind) && partner >= 0 ? displayName(columns.nodes[columns.node[partner]!]) : undefined;
   return {
     index: i,
     caption: () => mainClause(captionSource(run), [i]),
     t: columns.t[i]!,
-    node: columns.nodes[columns.node[i]!]?.id ?? '',
+    node: displayName(columns.nodes[columns.node[i]!]),
+    labelOfNode: (id) => columns.nodes[columns.nodeIndex(id)]?.label,
     kind: EVENT_KINDS[kind]!,
     label: columns.labels[columns.label[i]!] ?? '',
     ...(other === undefined ? {} : { other }),
