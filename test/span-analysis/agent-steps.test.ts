@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { layOutLanes } from '../../src/diagram/timeline/lane-layout';
 import { prefersTree } from '../../src/diagram/tree/default-view';
+import { omittedNodeCount, selectLanes } from '../../src/formats/svg/page-lanes';
 import { timelineOf } from '../diagram/timeline/drawn';
 import type { SpanSketch } from '../diagram/timeline/drawn';
 import { ROOT, call, told } from './told';
@@ -65,4 +66,26 @@ it.each<[string, SpanSketch[]]>([
   expect([boxes.map(({ node }) => trace.header.nodes[node]!.id), hidden]).toEqual([['web', 'mcp'], 0]);
   expect(timeline.arrows.events).toHaveLength(2);
   expect(captions.filter((text) => text.includes(' calls '))).toEqual([expect.stringContaining('web calls mcp')]);
+});
+
+it('does not attribute the failure of a tool to its successful request', () => {
+  const tool: SpanSketch = {
+    on: 'web',
+    name: 'search',
+    parent: 0,
+    ms: [1, 50],
+    attributes: { ...TOOL, 'error.type': 'SyntaxError' },
+  };
+  expect(told([ROOT, tool, post(1), { ...server(2), name: 'POST /q' }]).captions.slice(1, -1)).toEqual([
+    'web runs “search”.',
+    'web calls mcp: “POST /q”. The call ends after 40 ms (30 ms in mcp) with status 200.',
+    'In web, “search” fails after 49 ms: “SyntaxError”.',
+  ]);
+});
+
+it('does not count the duplicate lane of a tool as omitted from a picture', () => {
+  const { trace } = told('steps/mcp-tool.json');
+  const lanes = selectLanes(trace, { story: true });
+  expect([trace.header.nodes.length - lanes.count, omittedNodeCount(trace, lanes)]).toEqual([1, 0]);
+  expect(omittedNodeCount(trace, selectLanes(trace, { story: true, hiddenLanes: ['desk'] }))).toBe(1);
 });

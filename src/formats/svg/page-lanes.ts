@@ -3,13 +3,14 @@ import { minLanePxFor } from '../../diagram/fit';
 import { gutterPxOf } from '../../diagram/gutter-width';
 import type { Axis } from '../../diagram/layout/axis';
 import { layoutLanes } from '../../diagram/layout/lanes';
-import { nodeAt } from '../../diagram/structure/lane-list';
+import { laneIndexOf, nodeAt } from '../../diagram/structure/lane-list';
 import type { Lanes } from '../../diagram/layout/lanes';
 import { lanesOfPart, ownersOf } from '../../diagram/structure/part';
 import { BOLD_WIDTH_FACTOR } from '../../diagram/frame/ruler';
 import type { Ruler } from '../../diagram/frame/ruler';
 import { isTimed } from '../../diagram/scene/scene';
 import type { Scene } from '../../diagram/scene/scene';
+import { explainedOf } from '../../trace/span-report/explained';
 import type { Trace } from '../../trace/trace';
 import { MAX_SVG_NODES } from './options';
 import type { SvgOptions } from './options';
@@ -30,6 +31,15 @@ const TIMED_SCREEN_PX = 440;
 export function selectLanes(trace: Trace, options: SvgOptions): Lanes {
   const order = lanesOfPart(trace, { ...options, laneOwners: ownersOf(trace, options) }, MAX_SVG_NODES);
   return layoutLanes(Math.min(trace.header.nodes.length, MAX_SVG_NODES), PAGE_PX, undefined, order);
+}
+
+/** Counts the nodes without a lane. The duplicate lane of a tool does not count, because its calls are drawn. */
+export function omittedNodeCount(trace: Trace, lanes: Lanes): number {
+  const duplicates = new Set(explainedOf(trace)?.explanation.duplicateLanes);
+  return trace.header.nodes.filter((_, node) => {
+    const index = laneIndexOf(lanes, node);
+    return (index < 0 || index >= lanes.count) && !duplicates.has(node);
+  }).length;
 }
 
 /** If the lanes do not fit at their min width, the picture is wider than `pagePx`. */

@@ -31,7 +31,7 @@ import { foldsByEvent } from '../../diagram/structure/fold-lookup';
 import { noteBadges } from './notes';
 import { MAX_SVG_EVENTS, MAX_SVG_NODES } from './options';
 import type { SvgNote, SvgOptions } from './options';
-import { PAGE_PX, selectLanes, sizeLanes } from './page-lanes';
+import { PAGE_PX, omittedNodeCount, selectLanes, sizeLanes } from './page-lanes';
 import { readClocks } from './readings';
 import { TITLE_LINE_PX, titleLines } from './title';
 import { yieldingEmptyChunks } from '../format';
@@ -306,9 +306,8 @@ function notesIn({ from, to }: ExportedEvents, { rows }: Axis, notes: readonly S
   return notes.filter(({ event }) => event < 0 || (event >= from && event < to && !isHidden(rows, event)));
 }
 
-function storyOmissions({ header: { nodes } }: Trace, lanes: Lanes, { isExcerpt }: SvgOptions): string {
-  const laneIndexes = nodes.map((_, node) => laneIndexOf(lanes, node));
-  const omitted = laneIndexes.filter((index) => index < 0 || index >= lanes.count).length;
+function storyOmissions(trace: Trace, lanes: Lanes, { isExcerpt }: SvgOptions): string {
+  const omitted = omittedNodeCount(trace, lanes);
   const remarks = isExcerpt === true ? ['This is a part of the story.'] : [];
   if (omitted > 0) remarks.push(`Not drawn: ${countText(omitted, 'other node')}.`);
   return remarks.join(' ');

@@ -2,7 +2,7 @@
 import { runToEnd } from '../../base/job';
 import { momentsOf } from '../../diagram/structure/row-axis';
 import { yOf } from '../../diagram/layout/axis';
-import { laneIndexOf, nodeAt } from '../../diagram/structure/lane-list';
+import { nodeAt } from '../../diagram/structure/lane-list';
 import { arrowPointAt, laneMembers, lifelinePointAt } from '../../diagram/change-point';
 import type { MenuPoints } from '../../diagram/content/change-targets';
 import { laneAt, laneX } from '../../diagram/layout/lanes';
@@ -14,6 +14,7 @@ import { createHeldTexts } from './held-texts';
 import type { SvgOptions } from './options';
 import { drawScreenHeads } from './lane-headers';
 import { layOutPage } from './page';
+import { omittedNodeCount } from './page-lanes';
 import { endingEventOf } from '../../diagram/content/result/ring-event';
 import { hasReachedResult } from '../../diagram/content/result/sentence';
 import { drawPast, drawWholeRun } from '../../diagram/past/draw-past';
@@ -125,7 +126,7 @@ export function layOutSteps(
     heightPx: page.diagramHeight,
     lanePx: lanes.lanePx,
     laneXs: Array.from({ length: lanes.count }, (_, index) => laneX(lanes, nodeAt(lanes, index))),
-    omittedLanes: trace.header.nodes.filter((_, node) => laneIndexOf(lanes, node) < 0).length,
+    omittedLanes: omittedNodeCount(trace, lanes),
     labelCount: new Set(recording.labels.map(([{ key }]) => key)).size,
     steps,
     hasMotion: moments !== undefined && trace.header.seed !== undefined,

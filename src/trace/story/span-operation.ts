@@ -68,10 +68,17 @@ function agentContinuationOf(rows: TreeRows, nested: readonly number[]): number 
       // A model call inside a tool is a step of its own, as is a failure that the tool has handled.
       const isOtherStep = (flags[outer]! & ~flags[span]! & (SPAN_FLAG.model | SPAN_FLAG.failed)) !== 0;
       const isRequest = role[span] === SPAN_ROLE.internal && role[outer] === SPAN_ROLE.client;
-      return isRequest && !isOtherStep && wrapsCall(rows, row, inner) ? inner : undefined;
+      if (!isRequest || isOtherStep || hasOwnToolFailure(flags[span]!, flags[outer]!)) return undefined;
+      return wrapsCall(rows, row, inner) ? inner : undefined;
     }
   }
   return undefined;
+}
+
+/** A tool can fail although its request has succeeded. One step would attribute that failure to the callee. */
+function hasOwnToolFailure(spanFlags: number, requestFlags: number): boolean {
+  const failedTool = SPAN_FLAG.tool | SPAN_FLAG.failureOrigin;
+  return (spanFlags & failedTool) === failedTool && (requestFlags & SPAN_FLAG.failed) === 0;
 }
 
 /** A shorter call inside a client span is only a part of its work, such as fetching a token. */
