@@ -8,7 +8,7 @@ import { laneLabelsOf } from '../../src/spans/lane-labels';
 import { treeReportLines } from '../../src/trace/span-report/report';
 import { shownEventCaption } from '../../src/trace/story/shown-caption';
 import { KIND } from '../../src/trace/trace';
-import { fixture } from '../formats/drawn';
+import { fixture, open } from '../formats/drawn';
 import { told } from './told';
 
 it.each([
@@ -36,4 +36,15 @@ it.each(['pods', 'mcp-tool'])('keeps the note and the link that 0.12.0 wrote on 
     expect(pinReaderNote(note, trace).event).toBe(event);
     expect(link.ok && locate(link.place, trace)).toEqual({ ok: true, event });
   }
+});
+
+it('keeps an agent on one lane if its spans are in several export batches', () => {
+  const file = JSON.parse(Buffer.from(fixture('steps/agent-loop.json')).toString()) as {
+    resourceSpans: { resource: unknown; scopeSpans: { spans: unknown[] }[] }[];
+  };
+  const resourceSpans = file.resourceSpans.flatMap(({ resource, scopeSpans }) =>
+    scopeSpans.flatMap(({ spans }) => spans.map((span) => ({ resource, scopeSpans: [{ spans: [span] }] }))),
+  );
+  const { trace } = open(Buffer.from(JSON.stringify({ resourceSpans })));
+  expect(trace.header.nodes).toEqual(told('steps/agent-loop.json').trace.header.nodes);
 });
