@@ -5,6 +5,7 @@
 import { SLICE } from '../base/job';
 import { textOf } from '../spans/attributes';
 import { START_PRECISION_NS } from '../spans/link-spans';
+import { isSameProcess } from '../spans/span';
 import type { Span } from '../spans/span';
 import { queryOf } from '../spans/span-name';
 import { treeOf } from '../trace/span-report/tree';
@@ -82,7 +83,7 @@ function* pairsAmong(spans: readonly Span[], tree: Tree, calls: number[]): Gener
 }
 
 function wraps(outer: Span, inner: Span): boolean {
-  if (outer.process !== inner.process || inner.end! > outer.end! + START_PRECISION_NS) return false;
+  if (!isSameProcess(outer.process, inner.process) || inner.end! > outer.end! + START_PRECISION_NS) return false;
   const [outerQuery, innerQuery] = [queryOf(outer.attributes), queryOf(inner.attributes)];
   // One instrumentation gives equal calls the same name, and records the statement of either all or none.
   if (innerQuery === undefined || (outer.name === inner.name && outerQuery !== undefined)) return false;

@@ -2,6 +2,7 @@
  * Finds the spans that are linked to the work around them instead of being its children. A public endpoint starts a new
  * trace in this way, and Jaeger stores such a link as `FOLLOWS_FROM`.
  */
+import { isSameProcess } from './span';
 import type { Span } from './span';
 import type { SpanIds } from './trace-groups';
 
@@ -38,7 +39,8 @@ function durationOf({ start = NaN, end = NaN }: Span): number {
 /** True if a linked span runs inside its target. Only spans of one process have comparable times. */
 function isAwaitedBy(span: Span, target: Span): boolean {
   // A producer does not wait for the consumer of its message, however fast that is.
-  if (span.kind === 'consumer' || target.kind === 'producer' || span.process !== target.process) return false;
+  if (span.kind === 'consumer' || target.kind === 'producer') return false;
+  if (!isSameProcess(span.process, target.process)) return false;
   const { start = NaN, end = NaN } = span;
   const { start: targetStart = NaN, end: targetEnd = NaN } = target;
   // The tolerance must not admit a short span that starts when its target ends, such as the next attempt.

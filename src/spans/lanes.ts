@@ -4,6 +4,7 @@ import { nodeName } from '../trace/names';
 import { addressOf, textOf } from './attributes';
 import { laneLabelsOf, servicesIn } from './lane-labels';
 import { laneNamesOf } from './lane-names';
+import { isSameProcess } from './span';
 import type { Log, Process, Span } from './span';
 
 interface Lane {
@@ -153,7 +154,7 @@ function agentsOf(
   for (let i = 0; i < spans.length; i++) {
     let at = i;
     for (let up = 0; up < 1000 && at >= 0; up++) {
-      if (!isSameInstance(spans[at]!.process, spans[i]!.process)) break;
+      if (!isSameProcess(spans[at]!.process, spans[i]!.process)) break;
       const name = agentNameOf(at);
       if (name !== undefined) {
         agents[i] = name;
@@ -163,11 +164,6 @@ function agentsOf(
     }
   }
   return agents;
-}
-
-/** Each export batch has its own `Process` object. */
-function isSameInstance(a: Process, b: Process): boolean {
-  return a.service === b.service && a.instance === b.instance;
 }
 
 /** Returns a name for the peer of a call that has no span of its own, falling back to its address. */

@@ -61,6 +61,13 @@ export interface Process {
   readonly attributes: Attributes;
 }
 
+/** Compares processes by their identifiers, because each export batch has its own `Process` object. */
+export function isSameProcess(a: Process, b: Process): boolean {
+  if (a === b) return true;
+  const isSameInstance = a.service === b.service && a.instance === b.instance && a.machine === b.machine;
+  return isSameInstance && a.attributes['process.pid'] === b.attributes['process.pid'];
+}
+
 /** Returns whether a process has no service name, or the default of the OpenTelemetry SDKs. */
 export function isUnnamed({ service }: Process): boolean {
   return service === '' || service.startsWith('unknown_service');

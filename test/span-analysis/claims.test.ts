@@ -109,6 +109,12 @@ describe('fast database calls', () => {
     expect(findings.map(({ count }) => count)).toEqual(counts);
   });
 
+  it('are one call of a model and its driver across export batches', () => {
+    const spans = [span('root', 0, 100), span('root/a', 10, 90, model), span('root/b', 11, 89, driver)];
+    const inBatches = spans.map((each) => ({ ...each, process: { ...each.process } }));
+    expect(explain(...inBatches).time).toEqual(explain(...spans).time);
+  });
+
   it('keep their statement in the JSON', () =>
     expect(explain(span('root', 0, 10), span('root/q', 1, 9, sql('SELECT', byId))).time[0]!.name).toBe(byId));
 });
