@@ -25,7 +25,7 @@ async function openCourse() {
     await shows(id, selector);
   };
   const progress = (): string => String([...window.state].filter(([key]) => /progress/i.test(key)));
-  return { window, page, shows, open, progress };
+  return { window, page, inHost, shows, open, progress };
 }
 
 /** Runs in the page. No locator reaches a closed shadow root. */
@@ -103,6 +103,30 @@ test('each frame of a move has a picture, and an unsaved note returns with its l
   await open('reply-lost');
   expect(await field.inputValue()).toBe('Not saved yet.');
   expect(await counts.evaluate((seen) => [...seen])).toEqual([true]);
+});
+
+test('a what-if returns at its step, but a result of Test yourself opens the start of the original', async () => {
+  const { window, page, inHost, shows, open } = await openCourse();
+  const id = 'machines-shared-disk';
+  await open(id);
+  const step = page.getByRole('slider', { name: 'Current step' });
+  const change = page.locator('#app :not(.unseen)').getByText(/is delayed by/);
+  await page.keyboard.press('End');
+  await page.keyboard.press('Shift+C');
+  await page.getByRole('menuitem').first().click();
+  await page.getByRole('menuitem', { name: /^Delay/ }).click();
+  await change.first().waitFor();
+  await page.keyboard.press('j');
+  await shows('machines-shared-nothing');
+  await inHost(() => void window.execute('faultline.previousLesson'));
+  await shows(id);
+  expect(await step.inputValue()).toBe(await step.getAttribute('max'));
+
+  await inHost(() => void window.execute('faultline.askMissedQuestions', 'ch6'));
+  await inHost(() => window.htmlPanel!.messages.fire({ type: 'lesson', id }));
+  await page.locator('.lesson').getByText('With a shared disk, several').waitFor();
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await change.first().waitFor();
 });
 
 test.for(['j', 'Enter'])('ten fast presses of %s end in the next lesson, before its answer', async (key) => {

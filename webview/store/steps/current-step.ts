@@ -148,7 +148,9 @@ export function createCurrentStep(state: StoreState, hidden: VisibilityControlle
     if (reopened) {
       if (selected.index >= run.columns.length && !run.complete) return;
       reopened = false;
-      if (!matchesExactly(run.columns, selected)) clearSelection();
+      // The reader can have selected the event before their own change moved it.
+      const hasOwnChanges = run.info.bundled && run.info.isWhatIf === true && run.info.experiment === undefined;
+      if (!hasOwnChanges && !matchesExactly(run.columns, selected)) clearSelection();
     }
     const match = selected === undefined ? 0 : findBySignature(run.columns, selected, run.complete);
     if (match < 0) return;

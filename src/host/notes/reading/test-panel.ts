@@ -12,6 +12,7 @@ import { playerHtml } from '../../../player/html/document';
 import { testCardOf } from '../../../player/run/test-card';
 import { openDraft } from '../../../scenario/edit/draft';
 import { loadExtendedFiles } from '../../documents/extended-files';
+import { viewOf } from '../../documents/open-run';
 import { documentHost } from '../../export/document-host';
 import { readText } from '../../files';
 import { uriOf } from '../../gallery';
@@ -48,13 +49,24 @@ async function showTest(host: Host, chapter: string, panel: WebviewPanel): Promi
       case 'tested':
         return host.progress.tested(request.id, request.isRight);
       case 'lesson':
-        return openOnPath(host, chapter, request.id);
+        return openAtStart(host, chapter, request.id);
       case 'summary':
         return (await import('./summary-panel')).openSummary(host, chapter);
       case 'round':
         return startRound();
     }
   }
+}
+
+/** A finished lesson would reopen at its rule, which the results already show, or in a what-if without narration. */
+async function openAtStart(host: Host, chapter: string, id: string): Promise<void> {
+  const lesson = pathOf(await host.gallery(), chapter).find((each) => each.id === id);
+  if (lesson === undefined) return;
+  const uri = uriOf(lesson);
+  host.showOriginal(uri);
+  await openOnPath(host, chapter, id);
+  const view = await viewOf(host, uri);
+  view?.send({ type: 'command', command: 'first' });
 }
 
 async function loadRound(host: Host, chapter: string): Promise<TestCard[]> {
