@@ -435,6 +435,37 @@ describe('a recording', () => {
     expect([await refresh('incident.md'), window.alerts]).toEqual([0, []]);
   });
 
+  test('does not replace the picture of another diagram with the same file name', async () => {
+    openWindow({ 'old/a.mmd': DIAGRAM, 'new/a.mmd': DIAGRAM.replace('pay', 'refund') });
+    for (const name of ['old/a.mmd', 'new/a.mmd']) {
+      await openRecording(name, SEQUENCE);
+      await run('insertRecording');
+    }
+    expect(linksIn('incident.md').map((path) => textOf(path).includes('refund'))).toEqual([false, true]);
+  });
+
+  test('gets no remark on a trace that its file no longer has', async () => {
+    openWindow({ 'a.json': zipkin('a', 'b') });
+    await openRecording('a.json');
+    await run('addNote', { event: 2, text: 'old' });
+    await write('a.json', zipkin('c', 'd', 'e'));
+    await run('addNote', { event: 2, text: 'new' });
+    await run('insertRecording');
+    expect(textOf('incident.md')).toContain('order-c');
+    expect(rendered('incident.md')).toEqual(['A · Anna: new']);
+  });
+
+  test('with %% in its labels and remarks is presented completely', async () => {
+    openWindow({ 'a.json': zipkin('a').replace('call-bank', 'find %%name%%').replace('@all', '%%all%%') });
+    await openRecording('a.json', TREE);
+    for (const event of [1, 2]) await run('addNote', { event, text: `Use %% in query ${event}` });
+    await run('insertRecording');
+    await run('present', uriOf('incident.md'));
+    const pages = JSON.stringify(window.htmlPanel!.deck.pages);
+    for (const text of ['find %%name%%', '%%all%%: 100 ms)', 'Use %% in query 1', 'Use %% in query 2'])
+      expect(pages).toContain(text);
+  });
+
   test('is not redrawn once Git ignores it', async () => {
     openWindow({ 'a.json': zipkin('a') });
     await openRecording('a.json', TREE);

@@ -24,6 +24,9 @@ test.each<[string, string, number[]]>([
   ['100%% of a %%secret%%', '100%% of a', [1]],
   ['a %% b\n\n%%secret%% c', 'a %% b\n\nc', [3]],
   ['a %% b\n\n%%\n\nsecret\n\n%%', 'a %% b', [3]],
+  ['[a](https://example.org/?q=%%) b %%secret%% c', '[a](https://example.org/?q=%%) b  c', [1]],
+  ['a %%[secret](https://example.org)%% b', 'a  b', [1]],
+  ['a %%secret\n\nsecret.%%\n\n100%% of b', 'a\n\n100%% of b', [1]],
   ['---\nkey: "%%"\n---\na %%secret%%', 'a', [4]],
 ])('%j is exported and quoted like %j', async (markdown, visible, lines) => {
   for (const saved of [markdown, `\uFEFF${markdown.replaceAll('\n', '\r\n')}`]) {
@@ -41,6 +44,7 @@ test.each([
   '```\n%% kept %%\n```',
   '    %% kept %%',
   '- a\n  ```mermaid\n  graph TD\n  %% kept\n  %% b\n  ```',
+  '[a](https://example.org/?q=%%)\n\nkept\n\n<https://example.org/?q=%%>',
   '<pre>%% kept %%</pre>',
   '<!-- %% --> kept <!-- %% -->',
   '%%\n\nkept',

@@ -8,11 +8,11 @@ export function markdownText(text: string): string {
   );
 }
 
-/** Also escapes an address, a mention and a formula, which GitHub would turn into a link or into math. */
+/** Also escapes what GitHub or Obsidian would turn into a link, a mention, a formula or a comment. */
 export function literalText(text: string): string {
   return markdownText(text)
     .trim()
-    .replace(/[$@]|:(?=\/\/)|(?<=\bwww)\./g, '\\$&');
+    .replace(/[$@]|(?<=%)%|:(?=\/\/)|(?<=\bwww)\./g, '\\$&');
 }
 
 /** Reverses `markdownText`, and the escapes that a Markdown formatter adds to other punctuation. */

@@ -25,9 +25,12 @@ const UNESCAPED_DELIMITER = /(?<!\\)%%/g;
 const NUMBERED_DELIMITER = /%\uE000(\d+)%/g;
 const VERBATIM_HTML =
   /<!--.*?(?:-->|$)|<(pre|code|script|style)\b[^<]*(?:<(?!\/?\1\b)[^<]*)*<\/\1>|<div[^<>]*\bmermaid\b.*?(?:<\/div>|$)/gis;
+const LINK_TARGET = /\]\([^\s()]*(?:\)| ")|<https?:[^\s<>]*>/g;
 const CONTAINER_MARKERS = /^(?:[ \t>]|(?:[-+*]|\d{1,9}[.)])[ \t])*/;
 /** A delimiter between its neighbours, as in `100%% of`. */
 const WORD_SUFFIX = /^[\p{L}\p{N}]%%(?![\p{L}\p{N}])/u;
+/** A delimiter that ends the text of its line, as in `the end.%%`. */
+const LINE_SUFFIX = /^[^\s>]%%(?!.)/;
 
 /** `body` is `markdown` with blank front matter, in which `%%` is no delimiter. */
 export function withoutObsidianComments(markdown: string, body = markdown): UncommentedText {
@@ -43,6 +46,14 @@ export function withoutObsidianComments(markdown: string, body = markdown): Unco
   return { text, commentLines: comments.map(({ start }) => lineOf(start)) };
 }
 
+/** Escapes the unpaired delimiters of a text, which would pair with those of the document that it is copied into. */
+export function withEscapedDelimiters(markdown: string): string {
+  if (!markdown.includes(DELIMITER)) return markdown;
+  const offsets = new Set(delimitersByBlock(markdown).flat());
+  // An escape would change a bare URL.
+  return markdown.replace(/:\/\/\S*|%%/g, (match, offset: number) => (offsets.has(offset) ? '%&#37;' : match));
+}
+
 /** `lines` are zero-based. */
 export function omittedCommentWarnings(file: string, lines: readonly number[]): string[] {
   return [...new Set(lines)].map((line) => `${file}, line ${line + 1}: An Obsidian comment (%%) is omitted.`);
@@ -50,7 +61,8 @@ export function omittedCommentWarnings(file: string, lines: readonly number[]): 
 
 /** Delimiters pair within their block first, so that an unpaired one cannot expose the text of a later comment. */
 function commentsIn(body: string, lineBefore: (offset: number) => string): Comment[] {
-  const isSuffix = (offset: number): boolean => WORD_SUFFIX.test(body.slice(Math.max(0, offset - 1), offset + 3));
+  const around = (offset: number): string => body.slice(Math.max(0, offset - 1), offset + 3);
+  const isSuffix = (offset: number): boolean => WORD_SUFFIX.test(around(offset));
   const blocks = delimitersByBlock(body);
   const oddBlocks = blocks.filter(({ length }) => length % 2 === 1);
   const groups = blocks.filter(({ length }) => length % 2 === 0);
@@ -64,7 +76,9 @@ function commentsIn(body: string, lineBefore: (offset: number) => string): Comme
     const unpaired = offsets.find((offset, at) => at % 2 === 0 && isSuffix(offset)) ?? offsets.at(-1)!;
     groups.push(offsets.filter((offset) => offset !== unpaired));
     const canPairAll = (oddBlocks.length - k) % 2 === 0;
-    if (hasOnlyMarkers(lineBefore(unpaired)) || (canPairAll && !isSuffix(unpaired))) opening = unpaired;
+    const next = oddBlocks[k + 1]?.[0];
+    const hasCloser = canPairAll || (next !== undefined && LINE_SUFFIX.test(around(next)));
+    if (hasOnlyMarkers(lineBefore(unpaired)) || (hasCloser && !isSuffix(unpaired))) opening = unpaired;
   }
   return groups.flatMap(pairsOf);
 }
@@ -80,7 +94,7 @@ function outermost(comments: readonly Comment[]): Comment[] {
   return outer;
 }
 
-/** Returns the offsets of the delimiters outside code, in the order of the text. */
+/** Returns the offsets of the delimiters outside code and link targets, in the order of the text. */
 function delimitersByBlock(body: string): number[][] {
   // An inline token has no position, so each delimiter gets its offset as a part of its text.
   const numbered = body.replace(UNESCAPED_DELIMITER, (_, offset: number) => `%\uE000${offset}%`);
@@ -98,7 +112,8 @@ function codeOf({ type, tag, content, children }: Token): string[] {
   if (tag === 'code') return [content];
   const spans = (children ?? []).filter(({ markup }) => markup.startsWith('`')).map((span) => span.content);
   const hasHtml = type === 'html_block' || children?.some((child) => child.type === 'html_inline') === true;
-  return hasHtml ? [...spans, ...(content.match(VERBATIM_HTML) ?? [])] : spans;
+  const html = hasHtml ? content.match(VERBATIM_HTML) : null;
+  return [...spans, ...(html ?? []), ...(content.match(LINK_TARGET) ?? [])];
 }
 
 function offsetsIn(numbered: string): number[] {

@@ -98,10 +98,10 @@ function sectionsOf(explanation: Explanation): Section[] {
   return [...sections, { heading: `Compared with ${comparisonTitle(comparison)}`, items: [total, ...differences] }];
 }
 
-/** Escapes inline markup, HTML, autolinks, mentions, and the markers that would start a block. */
+/** Escapes inline markup, HTML, autolinks, mentions, Obsidian comments, and the markers that would start a block. */
 function escape(text: string): string {
   return oneLine(text)
     .trim()
-    .replace(/[\\`*_[\]<>&|~$#@!]|:(?=\/\/)|(?<=www)\./gi, '\\$&')
+    .replace(/[\\`*_[\]<>&|~$#@!]|(?<=%)%|:(?=\/\/)|(?<=www)\./gi, '\\$&')
     .replace(/^[-+=]|(?<=^\d+)[.)]/, '\\$&');
 }

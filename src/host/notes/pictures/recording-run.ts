@@ -7,6 +7,7 @@ import type { PictureScene } from '../../../rpc/picture';
 import { diagramOriginOf, isWholeDiagram } from '../../../trace/authored-diagram';
 import { filePartOf } from '../../../trace/file-parts';
 import { explainedOf } from '../../../trace/span-report/explained';
+import { labelOf, nodeOf } from '../../../trace/trace';
 import type { Trace } from '../../../trace/trace';
 import { BUNDLED_SCHEME, isBundled } from '../../bundled-files';
 import { nameInLink } from '../../documents/run-address';
@@ -36,6 +37,8 @@ export interface ShownRecording {
   readonly scene: PictureScene;
 }
 
+const MAX_KEY_EVENTS = 1_000;
+
 export async function recordingRun(
   host: Host,
   shown: ShownRecording,
@@ -49,7 +52,7 @@ export async function recordingRun(
   const part = JSON.stringify(settings.part);
   const recording = recordingOf(trace, settings.part, isLinked);
   // A trace has its id, whereas the logs of two incidents can have the same name.
-  const extent = explainedOf(trace) ? [] : [nameOf(uri), trace.header.start, trace.length, trace.t[trace.length - 1]];
+  const extent = explainedOf(trace) ? [] : [nameOf(uri), contentKeyOf(trace)];
   const key = fingerprintOf(part + JSON.stringify(extent));
   const run: InsertedRun = {
     source: 'recording',
@@ -144,6 +147,13 @@ function linksTo({ uri, run: { info, trace } }: ShownRecording, document: TextDo
   return recordingLinks(
     (selected ?? [uri]).map((file) => ({ name: nameOf(file), href: `${pathOf(file)}#step=0${choice}` })),
   );
+}
+
+/** An author's diagram has no real times, so only its lanes and labels distinguish it from another one. */
+function contentKeyOf(trace: Trace): string {
+  const length = Math.min(trace.length, MAX_KEY_EVENTS);
+  const events = Array.from({ length }, (_, event) => [nodeOf(trace, event), labelOf(trace, event)]);
+  return fingerprintOf(JSON.stringify([trace.header.start, trace.length, trace.t[trace.length - 1], events]));
 }
 
 function stemOf(uri: Uri): string {

@@ -6,7 +6,8 @@ import type { Remark } from '../../../notes/remarks/remark';
 import { isSameAuthor } from '../../../notes/user/notes-name';
 import { pinReaderNotes, stepCaptions } from '../../../player/workspace/reader-notes';
 import type { PinnedNote } from '../../../rpc/messages';
-import { withoutOtherParts } from '../../../trace/file-parts';
+import { relationTo, withoutOtherParts } from '../../../trace/file-parts';
+import { explainedOf } from '../../../trace/span-report/explained';
 import { shownEventCaption } from '../../../trace/story/shown-caption';
 import { stepsOf } from '../../../why/steps';
 import { configuredAuthor } from '../../documents/note-author';
@@ -30,6 +31,8 @@ export async function remarksOn(run: InsertedRun, equalVariants: readonly Uri[])
     })),
   );
   const offered = withoutOtherParts(pinned, trace)
+    // A missing diagram may have been edited, but a missing trace id is another request.
+    .filter(({ part }) => explainedOf(trace) === undefined || relationTo(trace, part) === 'own')
     .filter(({ text = '', event }) => remarkBody(text) !== '' && (event < 0 || run.includes(event)))
     .filter(({ isOwn, isPrivate }) => isOwn || !isPrivate);
   if (offered.length === 0) return [];
