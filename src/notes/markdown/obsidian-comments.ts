@@ -29,6 +29,8 @@ const LINK_TARGET = /\]\([^\s()]*(?:\)| ")|<https?:[^\s<>]*>/g;
 const CONTAINER_MARKERS = /^(?:[ \t>]|(?:[-+*]|\d{1,9}[.)])[ \t])*/;
 /** A delimiter between its neighbours, as in `100%% of`. */
 const WORD_SUFFIX = /^[\p{L}\p{N}]%%(?![\p{L}\p{N}])/u;
+/** A doubled percent sign starts no comment that spans blocks. */
+const PERCENTAGE = /^\p{N}%%(?![\p{L}\p{N}])/u;
 /** A delimiter that ends the text of its line, as in `the end.%%`. */
 const LINE_SUFFIX = /^[^\s>]%%(?!.)/;
 
@@ -78,7 +80,7 @@ function commentsIn(body: string, lineBefore: (offset: number) => string): Comme
     const canPairAll = (oddBlocks.length - k) % 2 === 0;
     const next = oddBlocks[k + 1]?.[0];
     const hasCloser = canPairAll || (next !== undefined && LINE_SUFFIX.test(around(next)));
-    if (hasOnlyMarkers(lineBefore(unpaired)) || (hasCloser && !isSuffix(unpaired))) opening = unpaired;
+    if (hasOnlyMarkers(lineBefore(unpaired)) || (hasCloser && !PERCENTAGE.test(around(unpaired)))) opening = unpaired;
   }
   return groups.flatMap(pairsOf);
 }
