@@ -42,11 +42,23 @@ export function otherResults(facts: Facts): Remark[] {
     recoveryRemark(violation),
     lostWriteRemark(facts),
     { essential: impact.missingWork },
+    otherFailureRemark(facts),
     newOperation(facts) ? { essential: changeText } : changeText,
     impact.lostQuorum === undefined ? lostLeadership(facts)?.text : undefined,
     remainingError(facts)?.text,
     time?.text ?? remedyCost(facts) ?? (change ? undefined : declaredCost(facts)),
   ];
+}
+
+/** Without this remark, the violation that a remedy leaves would be taken for the one that it addresses. */
+function otherFailureRemark({ baseline, hasAddedFault, judgement, violation }: Facts): Remark {
+  const {
+    violated: [original],
+    writtenKind = 'failure',
+  } = baseline;
+  if (hasAddedFault || writtenKind !== 'failure' || !judgement.isDecided || violation === undefined) return undefined;
+  const isOther = original !== undefined && judgement.violations.every(({ id }) => id !== original);
+  return isOther ? 'This is not the failure of the original run' : undefined;
 }
 
 /** A lost write is named even if another violation comes first. */
