@@ -6,7 +6,8 @@ import { activeTab, chooseMenuItem } from '../controls';
 import { inFile } from '../diagram';
 import type { Workbench } from '../workbench';
 
-const GO_BACK = process.platform === 'darwin' ? 'Control+Minus' : 'Control+Alt+Minus';
+/** On macOS, VS Code binds *Go Back* to the Control key, and not to Command. */
+const GO_BACK = process.platform === 'darwin' ? 'ControlLeft+Minus' : 'ControlOrMeta+Alt+Minus';
 
 export async function readInCourseTab(workbench: Workbench): Promise<void> {
   const { page } = workbench;
