@@ -1,8 +1,17 @@
 // The screenshots, and the steps that lead to each.
 import { frameWith, waitForStableDom } from '../vscode/workbench-page.mjs';
 import { recordMotion } from './motion.mjs';
-import { LOG_FILE, OUTLINE_FILE, TRACE_FILE } from './vscode.mjs';
-import { closeSideBar, openChapters, openFile, openScenario, pick, press, runCommand } from './window.mjs';
+import { LOG_FILE, OUTLINE_FILE, STUDY_FILE, TRACE_FILE } from './vscode.mjs';
+import {
+  closeEditors,
+  closeSideBar,
+  openChapters,
+  openFile,
+  openScenario,
+  pick,
+  press,
+  runCommand,
+} from './window.mjs';
 
 const LOST_REPLY = 'Lost reply: the retry charges twice';
 const ELECTION = 'Majority quorum: three votes';
@@ -44,6 +53,7 @@ export const SHOTS = [
   { name: 'failover', size: [1280, 860], play: showFailover },
   // These shots write files, so they come last.
   { name: 'note', size: [1000, 600], play: showNote },
+  { name: 'remarks', size: [900, 1200], play: showRemark },
   { name: 'own-services', size: [1280, 908], play: showStarter },
   { name: 'puzzle', size: [1280, 760], play: showPuzzle },
 ];
@@ -211,6 +221,25 @@ async function showNote(page, frame) {
   await runCommand(page, 'Clear All Notifications');
   await press(view);
   await frame(view, { subject: view.locator('.diagram') });
+}
+
+/** Inserts the note of the shot `note`, which must run first. */
+async function showRemark(page, frame) {
+  await openFile(page, STUDY_FILE);
+  await page.locator('.view-line', { hasText: 'Unreliable' }).waitFor();
+  await page.keyboard.press('ControlOrMeta+End');
+  await runCommand(page, 'View: New Editor Group to the Right');
+  await press(await openScenario(page, LOST_REPLY), 'End');
+  await runCommand(page, 'Faultline: Insert into Study Notes');
+  await page.locator('.view-line', { hasText: 'A · ' }).waitFor();
+  await runCommand(page, 'File: Save All Files');
+  await closeEditors(page);
+  await openFile(page, STUDY_FILE);
+  await page.locator('.view-line').first().waitFor();
+  await page.keyboard.press('ControlOrMeta+Shift+V');
+  const view = await frameWith(page, '.markdown-body blockquote');
+  await runCommand(page, 'Clear All Notifications');
+  await frame(view, { subject: view.locator('h2, blockquote') });
 }
 
 async function showStarter(page, frame) {

@@ -12,6 +12,12 @@ import { withPage } from './browser.mjs';
 export const TRACE_FILE = 'checkout-timeout.otlp.jsonl';
 export const LOG_FILE = 'redis-split-brain.log';
 export const OUTLINE_FILE = 'chapter-7.md';
+export const STUDY_FILE = 'chapter-8.md';
+const STUDY_NOTES = `# DDIA, chapter 8
+
+## Unreliable networks
+
+`;
 const OUTLINE = `# DDIA, chapter 7: Transactions
 
 - lost update
@@ -64,4 +70,5 @@ function writeWorkspace(folder) {
   copyFileSync(join(root, 'media/traces/clusters', LOG_FILE), join(folder, LOG_FILE));
   writeFileSync(join(folder, OUTLINE_FILE), OUTLINE);
   writeFileSync(join(folder, 'chapter-5.md'), PROSE);
+  writeFileSync(join(folder, STUDY_FILE), STUDY_NOTES);
 }
