@@ -84,6 +84,18 @@ test('a prepared lesson is imperceptible, and then looks as in a new page', asyn
   expect(window.logged).toEqual([]);
 });
 
+test('preparing a lesson leaves the menu of changes open, with the focus', async () => {
+  const { page } = await openCourse();
+  await page.keyboard.press('End');
+  await page.locator('.rule').waitFor();
+  await page.keyboard.press('Shift+C');
+  await page.getByRole('menu').waitFor();
+  await page.waitForFunction(
+    () => (Reflect.get(window, 'offstage') as ShadowRoot).querySelector('#app > .unseen')?.textContent,
+  );
+  expect(await page.locator('.change-menu:focus-within').count()).toBe(1);
+});
+
 test('each frame of a move has a picture, and an unsaved note returns with its lesson', async () => {
   const { page, open } = await openCourse();
   const field = page.getByRole('textbox', { name: 'Text of the note, in Markdown' });

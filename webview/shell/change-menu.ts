@@ -17,15 +17,17 @@ export interface EditorChangeMenu {
 /** The distance of the menu of a step from the top of the diagram, which leaves the heads visible. */
 const BELOW_HEADS_PX = 56;
 
-export function createChangeMenu({ store, transport, player }: Services, stage: HTMLElement): EditorChangeMenu {
+export function createChangeMenu({ scope, store, transport, player }: Services, stage: HTMLElement): EditorChangeMenu {
   let isPending = false;
   let isAwaitingRun = false;
   let latest: MenuRequest | undefined;
   store.on('run', () => {
-    if (lastChangeableEvent(store) === undefined && store.run?.columns.length !== 0) closeChangeMenu();
-    removeChangeMarker();
     isAwaitingRun = false;
     showPending();
+    // The page has one menu, which a prepared lesson must leave open.
+    if (!document.contains(scope.root)) return;
+    if (lastChangeableEvent(store) === undefined && store.run?.columns.length !== 0) closeChangeMenu();
+    removeChangeMarker();
   });
 
   return {
