@@ -57,7 +57,7 @@ async function openPlayer(motion: boolean): Promise<Page> {
   const page = await stage.browser.newPage({ viewport: SIZE, reducedMotion: motion ? 'no-preference' : 'reduce' });
   onTestFinished(() => page.close());
   await page.goto(pathToFileURL(file).href);
-  await page.locator('.time-pointer').waitFor();
+  await page.locator('#player .time-pointer').waitFor();
   return withManualTime(page);
 }
 
@@ -185,7 +185,7 @@ test('a reload of the player during a motion shows the still picture', async () 
   const [moving, still] = [await openPlayer(true), await openPlayer(false)];
   for (const page of [moving, still]) await press(page, 'ArrowRight');
   await moving.reload();
-  await moving.locator('.time-pointer').waitFor();
+  await moving.locator('#player .time-pointer').waitFor();
   expect(await pictureOf(moving)).toEqual(await pictureOf(still));
 });
 
