@@ -10,12 +10,9 @@ export async function openBrowser(args: readonly string[] = []): Promise<Browser
   return browser;
 }
 
-/** A page of a test closes before the optimizing compilers repay their cost. Benchmarks open their own browser. */
-const SHORT_LIVED_PAGES = '--js-flags=--no-maglev --no-turbofan --single-threaded-gc --min-semi-space-size=32';
-
 let shared: Promise<Browser> | undefined;
 
 /** Returns the browser that all tests of this process share. Callers must close the pages that they open. */
 export function sharedBrowser(): Promise<Browser> {
-  return (shared ??= openBrowser([SHORT_LIVED_PAGES]));
+  return (shared ??= openBrowser());
 }
