@@ -75,6 +75,8 @@ async function measureRound(workbench: Workbench): Promise<Sample[]> {
   await time('Next lesson, not prepared', (await lostReply(workbench)).locator('.heading'), 'j');
 
   const view = await endingOfLostReply(workbench);
+  // A release with a tab for each lesson would only reveal the tab of the previous measurement.
+  await workbench.execute('workbench.action.closeOtherEditors');
   await page.waitForTimeout(READING_MS);
   await time('Next lesson', view.getByRole('button', { name: /^Next lesson/ }));
   samples.push(...(await measureControls(workbench)));
