@@ -420,7 +420,7 @@ describe.each([
   });
 });
 
-describe('real logs', () => {
+describe.runIf(publicData('shiviz') !== undefined)('real logs', () => {
   for (const [file, options, facts, timed] of REAL) {
     const url = publicData(`shiviz/${file}`);
     if (url === undefined) continue;
