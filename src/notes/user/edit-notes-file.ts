@@ -194,7 +194,7 @@ function withoutUnderlines(lines: readonly Line[]): Line[] {
     const previous = result.at(-1);
     const isUnderline = !line.isCode && /^ {0,3}(?:=+|-+)[ \t]*$/.test(line.text);
     if (isUnderline && previous !== undefined && isParagraph(previous))
-      result[result.length - 1] = { ...previous, text: `### ${previous.text.trimStart()}` };
+      result[result.length - 1] = { ...previous, text: `### ${previous.text.trim()}` };
     else result.push(line);
   }
   return result;

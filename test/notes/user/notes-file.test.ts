@@ -224,6 +224,10 @@ describe('notes file', () => {
     ]);
   });
 
+  test('demotes an underlined heading without its trailing space', () => {
+    expect(bodyText('Title \n=======')).toBe('### Title');
+  });
+
   test('reads back added and changed notes and leaves the others unchanged', () => {
     fc.assert(
       fc.property(
