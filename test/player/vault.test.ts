@@ -27,6 +27,8 @@ test.each<[string, string, number[]]>([
   ['[a](https://example.org/?q=%%) b %%secret%% c', '[a](https://example.org/?q=%%) b  c', [1]],
   ['a %%[secret](https://example.org)%% b', 'a  b', [1]],
   ['a %%secret\n\nsecret.%%\n\n100%% of b', 'a\n\n100%% of b', [1]],
+  ['a %% b\n\n%%\n\nsecret\n\n%%\n\nc %% d', 'a\n\nd', [1]],
+  ['a %% b\n\n%%secret\n\nsecret%%\n\nc %% d', 'a\n\nd', [1]],
   ['a word%%\n\nsecret\n\n%%\n\nb', 'a word\n\nb', [1]],
   ['---\nkey: "%%"\n---\na %%secret%%', 'a', [4]],
 ])('%j is exported and quoted like %j', async (markdown, visible, lines) => {

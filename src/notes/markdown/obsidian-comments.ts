@@ -65,6 +65,8 @@ export function omittedCommentWarnings(file: string, lines: readonly number[]): 
 function commentsIn(body: string, lineBefore: (offset: number) => string): Comment[] {
   const around = (offset: number): string => body.slice(Math.max(0, offset - 1), offset + 3);
   const isSuffix = (offset: number): boolean => WORD_SUFFIX.test(around(offset));
+  const mayBeStray = (offset: number): boolean =>
+    PERCENTAGE.test(around(offset)) || (/^ %%(?!\S)/.test(around(offset)) && !hasOnlyMarkers(lineBefore(offset)));
   const blocks = delimitersByBlock(body);
   const oddBlocks = blocks.filter(({ length }) => length % 2 === 1);
   const groups = blocks.filter(({ length }) => length % 2 === 0);
@@ -72,6 +74,10 @@ function commentsIn(body: string, lineBefore: (offset: number) => string): Comme
   for (const [k, offsets] of oddBlocks.entries()) {
     if (opening !== undefined) {
       groups.push([opening, ...offsets]);
+      // Two stray delimiters around a block comment also read as two comments. Neither reading may publish its text.
+      const [closing, reopening, last] = [offsets.at(-1)!, oddBlocks[k + 1]?.[0], oddBlocks[k + 2]?.[0]];
+      if (last !== undefined && mayBeStray(opening) && mayBeStray(last) && !mayBeStray(closing))
+        groups.push([closing, reopening!]);
       opening = undefined;
       continue;
     }
@@ -91,8 +97,11 @@ function pairsOf(offsets: readonly number[]): Comment[] {
 
 function outermost(comments: readonly Comment[]): Comment[] {
   const outer: Comment[] = [];
-  for (const comment of comments.toSorted((a, b) => a.start - b.start))
-    if (comment.start >= (outer.at(-1)?.end ?? 0)) outer.push(comment);
+  for (const comment of comments.toSorted((a, b) => a.start - b.start)) {
+    const previous = outer.at(-1);
+    if (previous === undefined || comment.start >= previous.end) outer.push(comment);
+    else if (comment.end > previous.end) outer[outer.length - 1] = { start: previous.start, end: comment.end };
+  }
   return outer;
 }
 
