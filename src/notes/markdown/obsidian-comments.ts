@@ -3,8 +3,9 @@
  * one hides nothing. Comments are removed from the source, because they need not nest with the Markdown blocks.
  */
 import type { Token } from 'markdown-it';
-import { addTo } from '../../base/structures/collections';
 import { lineStarts, positionAt } from '../../scenario/parse/lines';
+import { pairDelimiters } from './comment-pairing';
+import type { Delimiter, Neighbour } from './comment-pairing';
 import { parseMarkdown } from './markdown';
 
 export interface UncommentedText {
@@ -27,12 +28,8 @@ const VERBATIM_HTML =
   /<!--.*?(?:-->|$)|<(pre|code|script|style)\b[^<]*(?:<(?!\/?\1\b)[^<]*)*<\/\1>|<div[^<>]*\bmermaid\b.*?(?:<\/div>|$)/gis;
 const LINK_TARGET = /\]\([^\s()]*(?:\)| ")|<https?:[^\s<>]*>/g;
 const CONTAINER_MARKERS = /^(?:[ \t>]|(?:[-+*]|\d{1,9}[.)])[ \t])*/;
-/** A delimiter between its neighbours, as in `100%% of`. */
-const WORD_SUFFIX = /^[\p{L}\p{N}]%%(?![\p{L}\p{N}])/u;
-/** A doubled percent sign starts no comment that spans blocks. */
 const PERCENTAGE = /^\p{N}%%(?![\p{L}\p{N}])/u;
-/** A delimiter that ends the text of its line, as in `the end.%%`. */
-const LINE_SUFFIX = /^[^\s>]%%(?!.)/;
+const BLANK_REST_OF_LINE = /[ \t]*$/my;
 
 /** `body` is `markdown` with blank front matter, in which `%%` is no delimiter. */
 export function withoutObsidianComments(markdown: string, body = markdown): UncommentedText {
@@ -51,7 +48,7 @@ export function withoutObsidianComments(markdown: string, body = markdown): Unco
 /** Escapes the unpaired delimiters of a text, which would pair with those of the document that it is copied into. */
 export function withEscapedDelimiters(markdown: string): string {
   if (!markdown.includes(DELIMITER)) return markdown;
-  const offsets = new Set(delimitersByBlock(markdown).flat());
+  const offsets = blocksOfDelimiters(markdown);
   // An escape would change a bare URL.
   return markdown.replace(/:\/\/\S*|%%/g, (match, offset: number) => (offsets.has(offset) ? '%&#37;' : match));
 }
@@ -61,38 +58,30 @@ export function omittedCommentWarnings(file: string, lines: readonly number[]): 
   return [...new Set(lines)].map((line) => `${file}, line ${line + 1}: An Obsidian comment (%%) is omitted.`);
 }
 
-/** Delimiters pair within their block first, so that an unpaired one cannot expose the text of a later comment. */
 function commentsIn(body: string, lineBefore: (offset: number) => string): Comment[] {
-  const around = (offset: number): string => body.slice(Math.max(0, offset - 1), offset + 3);
-  const isSuffix = (offset: number): boolean => WORD_SUFFIX.test(around(offset));
-  const mayBeStray = (offset: number): boolean =>
-    PERCENTAGE.test(around(offset)) || (/^ %%(?!\S)/.test(around(offset)) && !hasOnlyMarkers(lineBefore(offset)));
-  const blocks = delimitersByBlock(body);
-  const oddBlocks = blocks.filter(({ length }) => length % 2 === 1);
-  const groups = blocks.filter(({ length }) => length % 2 === 0);
-  let opening: number | undefined;
-  for (const [k, offsets] of oddBlocks.entries()) {
-    if (opening !== undefined) {
-      groups.push([opening, ...offsets]);
-      // Two stray delimiters around a block comment also read as two comments. Neither reading may publish its text.
-      const [closing, reopening, last] = [offsets.at(-1)!, oddBlocks[k + 1]?.[0], oddBlocks[k + 2]?.[0]];
-      if (last !== undefined && mayBeStray(opening) && mayBeStray(last) && !mayBeStray(closing))
-        groups.push([closing, reopening!]);
-      opening = undefined;
-      continue;
-    }
-    const unpaired = offsets.find((offset, at) => at % 2 === 0 && isSuffix(offset)) ?? offsets.at(-1)!;
-    groups.push(offsets.filter((offset) => offset !== unpaired));
-    const canPairAll = (oddBlocks.length - k) % 2 === 0;
-    const next = oddBlocks[k + 1]?.[0];
-    const hasCloser = canPairAll || (next !== undefined && LINE_SUFFIX.test(around(next)));
-    if (hasOnlyMarkers(lineBefore(unpaired)) || (hasCloser && !PERCENTAGE.test(around(unpaired)))) opening = unpaired;
-  }
-  return groups.flatMap(pairsOf);
+  const delimiters = [...blocksOfDelimiters(body)].map(([offset, block]): Delimiter => {
+    const end = offset + DELIMITER.length;
+    return {
+      offset,
+      block,
+      before: hasOnlyMarkers(lineBefore(offset)) ? 'edge' : neighbourOf(body[offset - 1]!),
+      after: endsLine(body, end) ? 'edge' : neighbourOf(body[end]!),
+      isPercentage: PERCENTAGE.test(body.slice(Math.max(0, offset - 1), end + 1)),
+    };
+  });
+  return pairDelimiters(delimiters).map(([opening, closing]) => ({
+    start: opening.offset,
+    end: closing.offset + DELIMITER.length,
+  }));
 }
 
-function pairsOf(offsets: readonly number[]): Comment[] {
-  return offsets.flatMap((start, k) => (k % 2 === 0 ? { start, end: offsets[k + 1]! + DELIMITER.length } : []));
+function neighbourOf(character: string): Neighbour {
+  return /\s/.test(character) ? 'space' : 'text';
+}
+
+function endsLine(text: string, offset: number): boolean {
+  BLANK_REST_OF_LINE.lastIndex = offset;
+  return BLANK_REST_OF_LINE.test(text);
 }
 
 function outermost(comments: readonly Comment[]): Comment[] {
@@ -105,18 +94,18 @@ function outermost(comments: readonly Comment[]): Comment[] {
   return outer;
 }
 
-/** Returns the offsets of the delimiters outside code and link targets, in the order of the text. */
-function delimitersByBlock(body: string): number[][] {
+/** Maps the offset of each delimiter outside code and link targets to its block, in the order of the text. */
+function blocksOfDelimiters(body: string): Map<number, number> {
   // An inline token has no position, so each delimiter gets its offset as a part of its text.
   const numbered = body.replace(UNESCAPED_DELIMITER, (_, offset: number) => `%\uE000${offset}%`);
   const tokens = parseMarkdown(numbered);
   const inCode = new Set(tokens.flatMap(codeOf).flatMap(offsetsIn));
   const blockOf = new Map(tokens.flatMap(({ content }, block) => offsetsIn(content).map((offset) => [offset, block])));
-  const blocks = new Map<number, number[]>();
+  const blocks = new Map<number, number>();
   for (const { index } of body.matchAll(UNESCAPED_DELIMITER))
     // A link definition has no token.
-    if (!inCode.has(index)) addTo(blocks, blockOf.get(index) ?? tokens.length + index, index);
-  return [...blocks.values()];
+    if (!inCode.has(index)) blocks.set(index, blockOf.get(index) ?? tokens.length + index);
+  return blocks;
 }
 
 function codeOf({ type, tag, content, children }: Token): string[] {
