@@ -138,6 +138,14 @@ test('a variant finds an original without notes, but rejects a namesake with ano
   expect(err).toContain('check whether it is now ../scenarios/homework.scenario.yaml');
 });
 
+test('a handwritten variant does not use an unrelated file with the name of its missing original', async () => {
+  file('club/other/basket.scenario.yaml', 'faultline: 1\nextend: reply-lost\ntitle: Unrelated\n');
+  file('club/ch8/mine.scenario.yaml', 'faultline: 1\nextend: basket.scenario.yaml\nseed: 2\n');
+  const { status, err } = await faultline('run', 'club/ch8/mine.scenario.yaml');
+  expect(status).not.toBe(0);
+  expect(err).toContain('check whether it is now ../other/basket.scenario.yaml');
+});
+
 test('an Obsidian comment in a member’s note is omitted, with its line', async () => {
   const path = 'club/ch8/homework.anna.notes.md';
   file(path, `${readFileSync(pathOf(path), 'utf8')}%%ANNA-9%%\n`);

@@ -103,12 +103,9 @@ export function parseSource(
   return { source: { scenario, value, root: ownRoot, inheritedControls }, problems: report.problems() };
 }
 
-/** A kept variant stores the hash of its setup, which refutes a wrong guess of its moved original. */
-function checkGuessedBase(
-  { staleVerdictSpan }: Pick<Scenario, 'staleVerdictSpan'>,
-  merged?: ReturnType<typeof mergeLayers>,
-): void {
-  if (staleVerdictSpan !== undefined) merged?.rejectGuess?.();
+/** A file name alone does not identify a moved original. The hash that a kept variant stores must confirm it. */
+function checkGuessedBase({ verdict }: Pick<Scenario, 'verdict'>, merged?: ReturnType<typeof mergeLayers>): void {
+  if (verdict?.hasSetupHash !== true) merged?.rejectGuess?.();
 }
 
 /** Removes the roles and faults of a saved test that its code no longer has. */
