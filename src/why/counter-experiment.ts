@@ -20,6 +20,8 @@ import { checkLuck } from './luck';
 import { missingWorkText, workOf } from './missing-work';
 import { violationEvents, violationsIn } from './property';
 import { without } from './suspects';
+import { findUnneededRemedy } from './unneeded-remedy';
+import type { Rescheduling } from './unneeded-remedy';
 
 /** A violation that the run has without one of its faults. */
 interface AvoidedViolation {
@@ -39,6 +41,8 @@ export interface Doubts {
   readonly controls?: readonly ControlRun[];
   /** The indices of the added faults, if the run has other changes too. */
   readonly extraFaults?: readonly number[];
+  /** Set if the user has moved or removed an operation of a run that a remedy protects. */
+  readonly rescheduling?: Rescheduling | undefined;
 }
 
 /** The result of a short search for the `goal` of the doubts. */
@@ -55,6 +59,7 @@ export interface CounterExperiment {
   readonly recurrence?: Recurrence | undefined;
   readonly controls?: readonly ControlRunResult[];
   readonly faultEffect?: FaultEffect | undefined;
+  readonly unneededRemedy?: string | undefined;
 }
 
 export const NO_COUNTER_EXPERIMENT: CounterExperiment = { faultEnds: [] };
@@ -68,9 +73,9 @@ const MAX_SCHEDULES = 150;
 /** A quick check, which saves most outcomes a job. */
 export function needsCounterExperiment(
   { scenario, trace }: { readonly scenario: Scenario; readonly trace: Trace },
-  { faults, goal, controls = [], extraFaults = [] }: Doubts,
+  { faults, goal, controls = [], extraFaults = [], rescheduling }: Doubts,
 ): boolean {
-  if (controls.length > 0 || extraFaults.length > 0) return true;
+  if (controls.length > 0 || extraFaults.length > 0 || rescheduling !== undefined) return true;
   if (violationEvents(trace).length === 0) return faults.length > 0 || goal !== undefined;
   return scenario.world.faults.some(({ kind }) => kind === 'crash' || kind === 'partition');
 }
@@ -78,7 +83,8 @@ export function needsCounterExperiment(
 export function* runCounterExperiment(lab: Lab, doubts: Doubts): Generator<void, CounterExperiment> {
   const controls = yield* runControls(lab, doubts.controls ?? []);
   const faultEffect = yield* findFaultEffect(lab, doubts.extraFaults ?? []);
-  return { ...(yield* varyFaults(lab, doubts)), controls, faultEffect };
+  const unneededRemedy = doubts.rescheduling && (yield* findUnneededRemedy(lab, doubts.rescheduling));
+  return { ...(yield* varyFaults(lab, doubts)), controls, faultEffect, unneededRemedy };
 }
 
 function* varyFaults(lab: Lab, doubts: Doubts): Generator<void, CounterExperiment> {

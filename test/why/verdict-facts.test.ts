@@ -75,6 +75,33 @@ test.for<readonly [id: string, change: Change]>([
   expect((await change(id, gesture)).bar!.kind).toBe('remedy');
 });
 
+test.for<readonly [id: string, failure: string, change: Change, remedy: string]>([
+  ['rolling-upgrade-keeps-field', 'rolling-upgrade-loses-field', move(0, 210), 'preserving unknown fields'],
+  ['isolation-read-skew-prevented', 'isolation-read-skew', move(3, 210), 'snapshot isolation'],
+  ['quorum-linearizable', 'quorum-not-linearizable', move(2, 1_400), 'a write-back before each read returns'],
+])('%s is gray after a move that also removes the violation of %s', async ([id, failure, gesture, remedy]) => {
+  expect((await change(failure, gesture)).bar!.kind).not.toBe('failure');
+  const { bar } = await change(id, gesture);
+  expect(bar!.kind).toBe('neutral');
+  expect(bar!.text).toContain(`This run has no violation even without ${remedy}.`);
+});
+
+test('isolation-read-skew-prevented stays green after a move that keeps the conflict', async () => {
+  expect((await change('isolation-read-skew', move(3, 100))).bar!.kind).toBe('failure');
+  expect((await change('isolation-read-skew-prevented', move(3, 100))).bar!.kind).toBe('remedy');
+});
+
+test.for<readonly [atMs: number, kind: string]>([
+  [0, 'neutral'],
+  [12, 'remedy'],
+  [104, 'neutral'],
+])('raft-crash-before-commit with its write at %i ms is %s', async ([atMs, kind]) => {
+  const { bar, run } = await change('raft-crash-before-commit', move(0, atMs));
+  const isStoredBeforeCrash = find(run.trace, { kind: 'deliver', type: 'ClientRequest', node: 's1' }) >= 0;
+  const isUndecided = isStoredBeforeCrash && find(run.trace, { kind: 'decide', node: 's1' }) < 0;
+  expect([bar!.kind, isUndecided]).toEqual([kind, kind === 'remedy']);
+});
+
 test('a verdict counts the charges after the first violation too', async () => {
   const { bar, run } = await change('reply-lost', duplicate({ type: 'Charge', nth: 2 }));
   expect(matches(run.trace, { kind: 'send', type: 'Reply' })).toHaveLength(3);

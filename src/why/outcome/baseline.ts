@@ -13,18 +13,17 @@ import { protectionIn, ruleOf, writtenKindOf } from './protection';
 import type { Rule } from './protection';
 import { drawnMilestones } from './safety';
 import type { ObservedRun } from './safety';
+import { scheduleOf } from './schedule';
+import type { Schedule } from './schedule';
 
 /** Plain data, so a worker can receive it. */
-export interface Baseline {
+export interface Baseline extends Schedule {
   readonly longer: Milestones | undefined;
   readonly milestones: Milestones;
   readonly rule: Rule;
   /** Whether the run has checked its rule. */
   readonly isChecked: boolean;
   readonly hasLeaderWithQuorum: boolean;
-  readonly workload: WorldSpec['workload'];
-  /** The indices of the operations that a control changes. */
-  readonly controlledOperations: readonly number[];
   readonly clocks: WorldSpec['clocks'];
   readonly faults: readonly FaultSpec[];
   /** The result of `faultFreeKey`. */
@@ -40,7 +39,7 @@ export interface Baseline {
 }
 
 export function baselineOf(original: ObservedRun): Baseline {
-  const { world, controls = [] } = original.scenario;
+  const { world } = original.scenario;
   const rule = ruleOf(original);
   const violations = violationsIn(original);
   const milestones = drawnMilestones(original);
@@ -51,8 +50,7 @@ export function baselineOf(original: ObservedRun): Baseline {
     rule,
     isChecked: original.trace.lesson?.hasChecked?.(rule.properties) === true,
     hasLeaderWithQuorum: leaders.length > 0 && !lostQuorumText(original.trace, leaders, milestones.electorate),
-    workload: world.workload,
-    controlledOperations: controls.flatMap(({ path: [key, index] }) => (key === 'workload' ? Number(index) : [])),
+    ...scheduleOf(original.scenario),
     clocks: world.clocks,
     faults: world.faults,
     setup: faultFreeKey(world),
@@ -67,11 +65,4 @@ export function baselineOf(original: ObservedRun): Baseline {
 
 export function hasAddedOperation({ scenario }: ObservedRun, { workload }: Baseline): boolean {
   return scenario.world.workload.length > workload.length;
-}
-
-/** Whether the user has moved or removed an operation. A position of a control does not count. */
-export function hasRescheduledOperation({ scenario: { world } }: ObservedRun, baseline: Baseline): boolean {
-  const { workload, controlledOperations } = baseline;
-  if (world.workload.length !== workload.length) return world.workload.length < workload.length;
-  return workload.some(({ atUs }, k) => atUs !== world.workload[k]!.atUs && !controlledOperations.includes(k));
 }

@@ -6,9 +6,10 @@ import type { Scenario } from '../../scenario/scenario';
 import type { Trace } from '../../trace/trace';
 import type { Doubts } from '../counter-experiment';
 import { extraFaults } from '../fault-effect';
-import { addedChoices, originalParams, withParams } from '../parameters';
+import { addedChoices, hasParams, oppositeParams, originalParams, withParams } from '../parameters';
 import { violationsIn } from '../property';
-import { protectionIn, ruleOf } from './protection';
+import { choicesInEffect, protectionIn, ruleOf } from './protection';
+import { hasRescheduledOperation, scheduleOf } from './schedule';
 
 interface Run {
   readonly scenario: Scenario;
@@ -35,7 +36,23 @@ export function doubtsAbout(run: Run, original: Run | undefined): Doubts {
   if (original === undefined) return { faults: [...world.faults.keys()] };
   const old = original.scenario.world;
   if (onlyAddsFaults(world, old)) return { faults: [] };
-  return { ...doubtsAboutProtocol(run, original), extraFaults: extraFaults(world.faults, old.faults) };
+  return {
+    ...doubtsAboutProtocol(run, original),
+    extraFaults: extraFaults(world.faults, old.faults),
+    rescheduling: reschedulingOf(world, original),
+  };
+}
+
+function reschedulingOf(world: WorldSpec, original: Run): Doubts['rescheduling'] {
+  const schedule = scheduleOf(original.scenario);
+  if (!hasSameProtocol(world, original.scenario.world) || !hasRescheduledOperation(world, schedule)) return undefined;
+  if (violationsIn(original).length > 0) return undefined;
+  const { properties } = ruleOf(original);
+  const remedies = choicesInEffect(world)
+    .filter(({ protects }) => protects.some((id) => properties.includes(id)))
+    .map((choice) => ({ name: choice.name, opposite: oppositeParams(world, choice) }))
+    .filter(({ opposite }) => hasParams({ params: opposite }));
+  return remedies.length === 0 ? undefined : { workload: schedule.workload, remedies };
 }
 
 function doubtsAboutProtocol({ scenario, trace }: Run, original: Run): Doubts {

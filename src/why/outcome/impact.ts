@@ -7,7 +7,7 @@ import { extraFaults, hasRepair, repairsOf } from '../fault-effect';
 import { lostQuorumText } from '../lost-quorum';
 import { missingMarkText, missingWorkText } from '../missing-work';
 import { unmatchedIn } from '../work-done';
-import { hasAddedOperation, hasRescheduledOperation } from './baseline';
+import { hasAddedOperation } from './baseline';
 import type { Baseline } from './baseline';
 import { faultFreeKey } from './change';
 import { caveatText } from './clauses';
@@ -20,6 +20,7 @@ import type { NodeDifference } from './nodes';
 import { protectionIn } from './protection';
 import { drawnMilestones } from './safety';
 import type { ObservedRun } from './safety';
+import { hasRescheduledOperation } from './schedule';
 
 export interface Facts {
   readonly run: ObservedRun;
@@ -117,7 +118,7 @@ function impactOf(run: ObservedRun, baseline: Baseline, judgement: Judgement, ha
 /** A position of the controls has the colour of its track, and a written outcome may intend another workload. */
 function isEditedByHand(run: ObservedRun, baseline: Baseline, { grade, outcome }: Judgement): boolean {
   if (hasRepair(run.scenario.world.faults, baseline.faults)) return true;
-  return grade === 'protected' && outcome === undefined && hasRescheduledOperation(run, baseline);
+  return grade === 'protected' && outcome === undefined && hasRescheduledOperation(run.scenario.world, baseline);
 }
 
 function lacksDecision(nodes: NodeDifference | undefined): boolean {
@@ -130,11 +131,12 @@ function hasIdleRemedy(run: ObservedRun, { rule, protection }: Baseline): boolea
 }
 
 /**
- * Returns the model's words for missing work. A run that would otherwise be green also needs the crash and the marked
- * event of its lesson. The mark is ignored if the model defines the work of the rule, or if the leader differs.
+ * Returns the model's words for missing work. A run that would otherwise be green also needs the crash, the marked
+ * event and the conflict of its lesson. The mark is ignored if the run has the work that the model defines for the rule,
+ * or if the leader differs.
  */
 function missingWorkOf(
-  { run, baseline, judgement: { grade, effect } }: Pick<Facts, 'run' | 'baseline' | 'judgement'>,
+  { run, baseline, judgement: { grade, effect, unneededRemedy } }: Pick<Facts, 'run' | 'baseline' | 'judgement'>,
   nodes: NodeDifference | undefined,
   harmsResult: boolean,
 ): string | undefined {
@@ -142,12 +144,13 @@ function missingWorkOf(
   if (modelWords !== undefined || harmsResult || grade !== 'protected') return modelWords;
   if (effect?.skippedCrash !== undefined) return caveatText({ untriggered: effect.skippedCrash });
   const { world } = run.scenario;
-  const isDefinedByModel = world.model.invariants.some(
-    (each) => each.missingWork && baseline.rule.properties.includes(each.id),
-  );
+  const { properties } = baseline.rule;
+  const isDefinedByModel = world.model.invariants.some((each) => each.missingWork && properties.includes(each.id));
+  const hasModelWork = isDefinedByModel && run.trace.lesson?.missingWork?.(properties).length === 0;
   const hasSettings = faultFreeKey({ ...world, workload: baseline.workload }) === baseline.setup;
   const work = effect?.work ?? (hasSettings && !hasAddedOperation(run, baseline) ? baseline.work : undefined);
-  return isDefinedByModel || nodes?.kind === 'leader' ? undefined : work && missingMarkText(run.trace, work);
+  const mark = hasModelWork || nodes?.kind === 'leader' ? undefined : work && missingMarkText(run.trace, work);
+  return mark ?? (unneededRemedy && `this run has no violation even without ${unneededRemedy}`);
 }
 
 /** A remedy's intended refusal is no error, and one that moves to a similar operation of its client is not new. */

@@ -30,6 +30,8 @@ export interface Evidence {
   readonly faultEnds: readonly FaultEnd[];
   /** The effect of the faults that the original lacks. */
   readonly effect: FaultEffect | undefined;
+  /** The name of a remedy that the run no longer needs, because the user has moved or removed an operation. */
+  readonly unneededRemedy?: string | undefined;
 }
 
 export interface JudgedViolation extends Pick<Violation, 'id' | 'event' | 'text'> {
@@ -40,13 +42,12 @@ export interface JudgedViolation extends Pick<Violation, 'id' | 'event' | 'text'
   readonly faultEnd: FaultEnd | undefined;
 }
 
-export interface Judgement {
+export interface Judgement extends Pick<Evidence, 'effect' | 'unneededRemedy'> {
   readonly grade: Grade;
   /** Whether a result is failed or missing. A remedy's intended refusal does not count. */
   readonly hasHarm: boolean;
   /** False if a consistency check has no result. */
   readonly isDecided: boolean;
-  readonly effect: FaultEffect | undefined;
   readonly outcome: WrittenOutcome | undefined;
   readonly violations: readonly JudgedViolation[];
   /** A failure that only a longer run has. */
@@ -74,8 +75,9 @@ export function judgeRun(run: ObservedRun, baseline: Baseline, evidence: Evidenc
   const isDecided = evidence.safety.kind !== 'undecided';
   const { grade, hasHarm } = gradeRun(run, baseline, evidence, findings);
   const outcome = outcomeOf(run, baseline);
-  const { effect } = evidence;
-  return { ...findings, isDecided, effect, outcome, hasHarm, grade: correctedGrade(grade, outcome?.colour) };
+  const { effect, unneededRemedy } = evidence;
+  const corrected = correctedGrade(grade, outcome?.colour);
+  return { ...findings, isDecided, effect, unneededRemedy, outcome, hasHarm, grade: corrected };
 }
 
 /** A run with a violation is never green. */

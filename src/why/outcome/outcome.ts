@@ -66,7 +66,8 @@ export function findOutcome(
     limitUs: after.limitUs,
   };
   if (original === undefined) return outcome;
-  return withJudgement(outcome, run, original, { safety, violations, faultEnds: counter.faultEnds, effect });
+  const { faultEnds, unneededRemedy } = counter;
+  return withJudgement(outcome, run, original, { safety, violations, faultEnds, effect, unneededRemedy });
 }
 
 function faultEffectOf(run: ObservedRun, original: ObservedRun, counter: CounterExperiment): FaultEffect | undefined {

@@ -1,6 +1,12 @@
 /** The five properties of figure 3, which Raft guarantees at all times. */
+import type { Plain } from '../../../base/plain';
 import type { Invariant } from '../../../kernel/api/model';
+import { KIND } from '../../../kernel/event';
+import type { EventDetails } from '../../../kernel/event';
+import type { EventLog } from '../../../kernel/log';
 import { safety } from './history';
+
+type Decision = { readonly index: number; readonly term: number; readonly command: Plain };
 
 export const invariants: readonly Invariant[] = [
   {
@@ -46,5 +52,24 @@ export const invariants: readonly Invariant[] = [
     see: 'ch8/consensus#log-replication-and-failover',
     when: 'always',
     check: (view) => view.observe(safety).violations.stateMachineSafety,
+    missingWork: ({ log }) => (commitsEarlierEntry(log) ? undefined : 'no new leader completes an undecided operation'),
   },
 ];
+
+/** Whether a client's entry is first committed in a later term than its own (§5.4.2). */
+function commitsEarlierEntry(log: EventLog): boolean {
+  const terms = new Map<number, number>();
+  const committed = new Set<number>();
+  for (let event = 0; event < log.length; event++) {
+    const node = log.node[event]!;
+    if (log.kind[event] === KIND.state) {
+      const { currentTerm } = (log.detail(event) as EventDetails['state']).set;
+      if (typeof currentTerm === 'number') terms.set(node, currentTerm);
+    } else if (log.kind[event] === KIND.decide) {
+      const { index, term, command } = (log.detail(event) as EventDetails['decide']).value as Decision;
+      if (command !== null && !committed.has(index) && term < terms.get(node)!) return true;
+      committed.add(index);
+    }
+  }
+  return false;
+}
