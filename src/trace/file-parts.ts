@@ -2,6 +2,7 @@
  * Associates a trace with its part of a file: one of several diagrams, traces or executions. A note stores a reference
  * to its part, such as `trace “4bf92f”`. Unlike a position, a reference stays valid when another part is inserted.
  */
+import { diagramOriginOf } from './authored-diagram';
 import type { Trace } from './trace';
 
 export interface FilePart {
@@ -30,6 +31,14 @@ export function relationTo(trace: Trace, reference: string | undefined): 'own' |
   const execution = part?.executionOf(reference);
   if (execution === undefined) return 'missing';
   return execution === part!.execution ? 'own' : 'other';
+}
+
+/** Returns `preferred` if it is an execution of the part, and else the part's first one. Undefined if it is missing. */
+export function executionInPart(trace: Trace, reference: string, preferred: number | undefined): number | undefined {
+  const first = attached.get(trace)?.executionOf(reference);
+  if (first === undefined) return undefined;
+  const executions = diagramOriginOf(trace)?.diagrams[first - 1]?.executions ?? [];
+  return executions.some(({ number }) => number === preferred) ? preferred : first;
 }
 
 /** Omits the notes on the other parts of a trace's file. A note whose part is missing stays. */

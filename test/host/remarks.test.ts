@@ -400,6 +400,30 @@ describe('a recording', () => {
     expect([await refresh('incident.md'), picture(), window.alerts]).toEqual([1, svg, []]);
   });
 
+  const diagrams = (...names: string[]): string =>
+    names.map((name) => `@startuml\ntitle Flow ${name}\nalice -> shop: order-${name}\n@enduml\n`).join('');
+
+  test.each([
+    ['a.json', zipkin, ['b']],
+    ['a.json', zipkin, ['b', 'c']],
+    ['a.puml', diagrams, ['b', 'c']],
+  ])('the links to a part of %s follow that part, or report that it is missing', async (name, contentOf, ids) => {
+    openWindow({ [name]: contentOf(...ids) });
+    await openRecording(name, SEQUENCE);
+    await run('insertRecording');
+    const links = [/\]\((a\.\w+#.*)\)/.exec(textOf('incident.md'))![1]!];
+    if (ids.length > 1) links.push((await run('copyLink')) as string);
+    const follow = (link: string) => run('openPlace', { uri: uriOf(name).toString(), place: link.split('#')[1] });
+    for (const link of links)
+      for (const order of ['abc', 'cab', 'b']) {
+        await write(name, contentOf(...order));
+        expect(await follow(link)).toBe(true);
+        expect(await run('copyMarkdown')).toMatch(/order-b|Flow%20b/);
+      }
+    await write(name, contentOf('a', 'c'));
+    expect([await follow(links[0]!), window.alerts]).toEqual([false, [expect.stringContaining('no such trace')]]);
+  });
+
   test('keeps its trace and its subtree, and stays if they are missing', async () => {
     openWindow({ 'a.json': zipkin('b') });
     await openRecording('a.json', { ...TREE, focusSpan: 2 });

@@ -2,14 +2,15 @@
 import { commands, window } from 'vscode';
 import type { Uri } from 'vscode';
 import { locate } from '../../notes/user/location';
-import type { RunLocation } from '../../notes/user/location';
+import type { RunLocation, RunSelection } from '../../notes/user/location';
 import type { ExecutionChoice } from '../../trace/authored-diagram';
 import { executionWith } from '../../trace/match';
 import { nameOf } from '../files';
 import type { Host } from '../host';
 import { RECORDING_EDITOR, SCENARIO_EDITOR, TRACE_EDITOR, openDiagram } from '../open';
+import type { LiveRun } from '../view/feed';
 import type { View } from '../view/views';
-import { filePartOf, relationTo } from '../../trace/file-parts';
+import { executionInPart, filePartOf, relationTo } from '../../trace/file-parts';
 
 /** Time after which a run is assumed to have failed, because the text has errors or the file is unreadable. */
 const RUN_TIMEOUT_MS = 60_000;
@@ -19,7 +20,7 @@ export async function openRun(
   host: Host,
   uri: Uri,
   location?: RunLocation,
-  choice?: ExecutionChoice,
+  selection?: RunSelection,
 ): Promise<boolean> {
   const editor = editorOf(uri);
   try {
@@ -31,7 +32,7 @@ export async function openRun(
     );
     return false;
   }
-  return location === undefined ? true : goToLocation(host, uri, location, choice);
+  return location === undefined ? true : goToLocation(host, uri, location, selection);
 }
 
 function editorOf({ path }: Uri): string {
@@ -44,19 +45,20 @@ export async function goToLocation(
   host: Host,
   uri: Uri,
   location: RunLocation,
-  choice?: ExecutionChoice,
+  selection: RunSelection = {},
 ): Promise<boolean> {
   let view = await viewOf(host, uri);
-  const executions = view?.feed.run?.info.executions;
+  const opened = view?.feed.run;
+  if (opened === undefined) return false;
+  const { executions } = opened.info;
+  let choice = choiceFor(opened, selection);
+  if (choice === 'missing') return warnOfMissing('such trace or diagram');
   // An index counts the events of an execution, unless the link names the whole diagram.
   if (location.kind === 'step' && executions?.isWhole === true) choice ??= { execution: executions.shown };
   if (view !== undefined && choice !== undefined && !shows(view, choice)) {
     const { execution, isWhole = false } = choice;
-    if (execution > ((isWhole ? executions?.diagrams : executions?.labels)?.length ?? 0)) {
-      const missing = `${isWhole ? 'diagram' : 'execution'} ${execution}`;
-      void window.showWarningMessage(`This link doesn’t match the file: it has no ${missing}.`);
-      return false;
-    }
+    if (execution > ((isWhole ? executions?.diagrams : executions?.labels)?.length ?? 0))
+      return warnOfMissing(`${isWhole ? 'diagram' : 'execution'} ${execution}`);
     view.showExecution?.(execution, isWhole);
     view = await viewOf(host, uri, choice);
   }
@@ -68,6 +70,21 @@ export async function goToLocation(
   if (found.ok) view.send({ type: 'goTo', event: found.event });
   else void window.showWarningMessage(`This link doesn’t match the run: ${found.message}.`);
   return found.ok;
+}
+
+function choiceFor(
+  { trace, info }: LiveRun,
+  { execution, isWhole, part }: RunSelection,
+): ExecutionChoice | 'missing' | undefined {
+  if (part === undefined) return execution === undefined ? undefined : { execution, isWhole };
+  const found = executionInPart(trace, part, execution);
+  if (found === undefined) return 'missing';
+  return info.executions === undefined ? undefined : { execution: found, isWhole };
+}
+
+function warnOfMissing(name: string): false {
+  void window.showWarningMessage(`This link doesn’t match the file: it has no ${name}.`);
+  return false;
 }
 
 /** Like `viewOf`, but selects the diagram or trace that a note refers to, if the file still has it. */

@@ -8,11 +8,13 @@ import { formatMoment } from '../../base/wording/time';
 import type { Trace } from '../../trace/trace';
 import { ruleFor } from './event-rule';
 import { linkPath, markdownText } from '../markdown/markdown-text';
-import { formatRunLocation } from './location';
+import { formatRunLocation, formatSelection } from './location';
+import type { RunSelection } from './location';
 import { TEXT_RULE_FIELDS } from './location-heading';
 import type { EventRule } from '../../trace/match';
 import { sanitizeMarkdown } from '../export/blocks';
-import { isWholeDiagram } from '../../trace/authored-diagram';
+import { diagramOriginOf, isWholeDiagram } from '../../trace/authored-diagram';
+import { filePartOf } from '../../trace/file-parts';
 
 /** A block shows the whole story of a run up to this length, and otherwise the events around the copied one. */
 const MAX_WHOLE_RUN_EVENTS = 2_000;
@@ -31,8 +33,17 @@ export function linkTo(path: string, trace: Trace, event: number, execution?: nu
     extra.length === 0 && explainedOf(trace) === undefined
       ? formatRunLocation({ kind: 'event', rule })
       : formatRunLocation({ kind: 'step', event });
-  const choice = isWholeDiagram(trace) ? 'diagram' : 'execution';
-  return `${encodePath(path)}#${fragment}${execution === undefined ? '' : `&${choice}=${execution}`}`;
+  return `${encodePath(path)}#${fragment}${formatSelection(selectionOf(trace, execution))}`;
+}
+
+/** A reference survives a change of the file's order. An author's diagram also needs the number, for its branches. */
+export function selectionOf(
+  trace: Trace,
+  execution: number | undefined,
+  part = filePartOf(trace)?.reference,
+): RunSelection {
+  const needsNumber = part === undefined || diagramOriginOf(trace) !== undefined;
+  return { execution: needsNumber ? execution : undefined, isWhole: isWholeDiagram(trace), part };
 }
 
 /** Returns an event's caption with its time: `30 ms: Reply from shop to alice is lost`. */

@@ -7,7 +7,8 @@
  *     field    = "type" | "from" | "to" | "node" | "name" | …      a string-valued search field (src/trace/kinds.ts)
  *
  * A final `&execution=` number selects one of several traces or executions in a recording. `&diagram=` selects all
- * branches of a sequence diagram.
+ * branches of a sequence diagram. `&part=` can follow, with a reference that does not depend on the order of the file
+ * (src/trace/file-parts.ts). It takes precedence over the number.
  *
  * Values are percent-encoded. Locations by kind survive edits of the scenario; indices do not.
  */
@@ -27,8 +28,15 @@ export type RunLocation =
   | { readonly kind: 'event'; readonly rule: EventRule }
   | { readonly kind: 'time'; readonly us: number };
 
+/** Selects one of several traces, diagrams or executions in a recording. */
+export interface RunSelection {
+  readonly execution?: number | undefined;
+  readonly isWhole?: boolean | undefined;
+  readonly part?: string | undefined;
+}
+
 export type RunLocationResult =
-  | { readonly ok: true; readonly place: RunLocation; readonly execution?: number; readonly isWhole?: true }
+  | ({ readonly ok: true; readonly place: RunLocation } & RunSelection)
   | { readonly ok: false; readonly message: string };
 export type LocateResult =
   | { readonly ok: true; readonly event: number }
@@ -36,6 +44,19 @@ export type LocateResult =
 
 /** Parses a link fragment (without `#`). */
 export function parseRunLocation(fragment: string): RunLocationResult {
+  const reference = /&part=(.+)$/.exec(fragment);
+  const result = parseNumberedLocation(fragment.slice(0, reference?.index));
+  if (!result.ok || reference === null) return result;
+  return { ...result, part: tryDecode(reference[1]!) ?? reference[1]! };
+}
+
+/** Formats the end of a link fragment. */
+export function formatSelection({ execution, isWhole, part }: RunSelection): string {
+  const number = execution === undefined ? '' : `&${isWhole === true ? 'diagram' : 'execution'}=${execution}`;
+  return part === undefined ? number : `${number}&part=${linkSegment(part)}`;
+}
+
+function parseNumberedLocation(fragment: string): RunLocationResult {
   const choice = /&(execution|diagram)=([1-9]\d{0,8})$/.exec(fragment);
   const result = parseLocation(fragment.slice(0, choice?.index));
   if (!result.ok || choice === null) return result;

@@ -2,6 +2,7 @@
 import { locate, parseRunLocation } from '../../notes/user/location';
 import type { RunLocation } from '../../notes/user/location';
 import { diagramOriginOf, executionOfEvent, sameEventIn, wholeDiagramOf } from '../../trace/authored-diagram';
+import { executionInPart, partName } from '../../trace/file-parts';
 import { executionWith } from '../../trace/match';
 import type { Trace } from '../../trace/trace';
 import type { LoadedRun } from '../environment';
@@ -15,9 +16,11 @@ export function linkedEvent(
 ): { readonly loaded: LoadedRun; readonly start: number } {
   const parsed = parseRunLocation(fragment);
   if (!parsed.ok) throw failure(parsed.message);
-  const { place, execution, isWhole } = parsed;
+  const { place, isWhole, part } = parsed;
+  const execution = part === undefined ? parsed.execution : executionInPart(file.trace, part, parsed.execution);
+  if (part !== undefined && execution === undefined) throw failure(`there is no ${partName(part)}`);
   const named = select(file, execution);
-  const whole = isWhole && wholeDiagramOf(named.trace);
+  const whole = isWhole === true ? wholeDiagramOf(named.trace) : undefined;
   if (whole !== undefined) {
     const event = eventIn(whole, place);
     const loaded = select(named, executionOfEvent(whole, event)?.number);

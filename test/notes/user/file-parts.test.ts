@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { readAll } from '../../../src/formats/format';
 import { formatById } from '../../../src/formats/formats';
+import { linkTo } from '../../../src/notes/user/copied';
 import { addReaderNote } from '../../../src/notes/user/edit-notes-file';
 import { parseNotesFile } from '../../../src/notes/user/notes-file';
 import type { ReaderNote } from '../../../src/notes/user/notes-file';
@@ -101,4 +102,12 @@ test('an export has a note only on the page of its diagram, and reports the othe
   expect(first.missing).toContain('Not shown: 1 note on other diagrams of this file.');
   const { loaded } = linkedEvent(file, { path: '', fragment: 'step=0&execution=2' });
   expect(executionsToShow(loaded, false)[0].notes).toMatchObject([{ text: 'On 2', event: 0 }]);
+});
+
+test('an exported link follows its diagram to another position', () => {
+  const fragment = linkTo('', tracesOf('mermaid', FIRST + SECOND)[1]!, 0, 2).slice(1);
+  const linkedIn = (text: string) =>
+    linkedEvent({ trace: tracesOf('mermaid', text)[0]!, notes: [] }, { path: '', fragment }).loaded.trace;
+  for (const text of [FIRST + SECOND, SECOND + FIRST, SECOND]) expect(linkedIn(text).labels).toContain('no');
+  expect(() => linkedIn(FIRST)).toThrow('there is no diagram “Token”');
 });

@@ -28,8 +28,7 @@ export async function openRunLocation(host: Host, uri: Uri, fragment: string): P
     return false;
   }
   const run = await followMove(uri);
-  const { place, execution, isWhole } = parsed ?? {};
-  return run !== undefined && openRun(host, run, place, execution === undefined ? undefined : { execution, isWhole });
+  return run !== undefined && openRun(host, run, parsed?.place, parsed);
 }
 
 /** Reports a moved file. Without a candidate, it resolves to `uri`, and `openRun` reports the missing file. */

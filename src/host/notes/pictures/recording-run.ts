@@ -3,8 +3,10 @@ import type { CancellationToken, TextDocument, Uri } from 'vscode';
 import { fingerprintOf } from '../../../base/hash';
 import { linkPath } from '../../../notes/markdown/markdown-text';
 import { recordingLinks, reportQuote } from '../../../notes/remarks/recording-text';
+import { selectionOf } from '../../../notes/user/copied';
+import { formatSelection } from '../../../notes/user/location';
 import type { PictureScene } from '../../../rpc/picture';
-import { diagramOriginOf, isWholeDiagram } from '../../../trace/authored-diagram';
+import { diagramOriginOf } from '../../../trace/authored-diagram';
 import { filePartOf } from '../../../trace/file-parts';
 import { explainedOf } from '../../../trace/span-report/explained';
 import { labelOf, nodeOf } from '../../../trace/trace';
@@ -63,7 +65,7 @@ export async function recordingRun(
     caption: '',
     title: recording.title,
     key,
-    link: isLinked ? linksTo(shown, document) : undefined,
+    link: isLinked ? linksTo(shown, settings.part, document) : undefined,
     quote: reportQuote(recording.title, trace, recording.explanation),
     notes: [],
     includes: (event) => isInPart(recording, event),
@@ -135,11 +137,15 @@ async function readPart(
 }
 
 /** A link cannot name a selection of files, so each file gets its own. */
-function linksTo({ uri, run: { info, trace } }: ShownRecording, document: TextDocument): string {
+function linksTo(
+  { uri, run: { info, trace } }: ShownRecording,
+  { reference }: RecordingPart,
+  document: TextDocument,
+): string {
   const { labels = [], shown = 1 } = info.executions ?? {};
   const selected = selectedPaths(uri)?.map((path) => fileIn(uri, path));
-  const choice =
-    labels.length > 1 && selected === undefined ? `&${isWholeDiagram(trace) ? 'diagram' : 'execution'}=${shown}` : '';
+  const selection = selectionOf(trace, labels.length > 1 ? shown : undefined, reference);
+  const choice = selected === undefined ? formatSelection(selection) : '';
   const pathOf = (file: Uri): string => {
     if (isBundled(file)) return `${BUNDLED_SCHEME}:${linkPath(file.path)}`;
     return linkPath(document.isUntitled ? nameInLink(file) : pathBetween(document.uri, file) || '.');
