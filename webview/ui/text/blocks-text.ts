@@ -7,7 +7,15 @@ export function withFullStop(text: string): string {
 }
 
 export function blocksText(blocks: readonly Block[]): string {
-  return blocks.map((block) => withFullStop(blockText(block).trim())).join(' ');
+  return blocks
+    .map((block) =>
+      withFullStop(
+        blockText(block)
+          .replace(/[\n\t]+/g, ' ')
+          .trim(),
+      ),
+    )
+    .join(' ');
 }
 
 function blockText(block: Block): string {
