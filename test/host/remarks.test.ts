@@ -369,6 +369,12 @@ test('a file other than the last one is edited only after a question', async () 
   ]);
 });
 
+test('a term in an Obsidian comment does not attract the picture', async () => {
+  openWindow({ 'ddia.md': '# DDIA, chapter 8\n\n%%\nlost reply\n\nx\n%%\n\n- lost reply\n- clock skew\n' });
+  await insertLesson();
+  expect(textOf('ddia.md')).toMatch(/- lost reply\n\n {2}!\[/);
+});
+
 describe('a recording', () => {
   const LOG = readFileSync(join(root, 'media/traces/clusters/redis-split-brain.log'), 'utf8');
   const DIAGRAM =

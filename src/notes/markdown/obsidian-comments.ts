@@ -33,16 +33,21 @@ const BLANK_REST_OF_LINE = /[ \t]*$/my;
 
 /** `body` is `markdown` with blank front matter, in which `%%` is no delimiter. */
 export function withoutObsidianComments(markdown: string, body = markdown): UncommentedText {
-  if (body.indexOf(DELIMITER) === body.lastIndexOf(DELIMITER)) return { text: markdown, commentLines: [] };
-  const starts = lineStarts(body);
-  const lineOf = (offset: number): number => positionAt(starts, offset).line - 1;
-  const lineBefore = (offset: number): string => body.slice(starts[lineOf(offset)], offset);
-  const comments = outermost(commentsIn(body, lineBefore));
+  const comments = commentsIn(body);
+  if (comments.length === 0) return { text: markdown, commentLines: [] };
+  const { lineOf, lineBefore } = linesOf(body);
   const shift = markdown.length - body.length;
-  let text = markdown.slice(0, shift + (comments[0]?.start ?? body.length));
+  let text = markdown.slice(0, shift + comments[0]!.start);
   for (const [k, { start, end }] of comments.entries())
     text += remainderOf(lineBefore(start), body.slice(start, end), body.slice(end, comments[k + 1]?.start));
   return { text, commentLines: comments.map(({ start }) => lineOf(start)) };
+}
+
+/** Returns the zero-based last line of the comment that continues after a line, if there is one. */
+export function endOfCommentAt(body: string, line: number): number | undefined {
+  const { lineOf } = linesOf(body);
+  const comment = commentsIn(body).find(({ start, end }) => lineOf(start) <= line && line < lineOf(end));
+  return comment && lineOf(comment.end);
 }
 
 /** Escapes the unpaired delimiters of a text, which would pair with those of the document that it is copied into. */
@@ -58,7 +63,15 @@ export function omittedCommentWarnings(file: string, lines: readonly number[]): 
   return [...new Set(lines)].map((line) => `${file}, line ${line + 1}: An Obsidian comment (%%) is omitted.`);
 }
 
-function commentsIn(body: string, lineBefore: (offset: number) => string): Comment[] {
+function linesOf(body: string): { lineOf: (offset: number) => number; lineBefore: (offset: number) => string } {
+  const starts = lineStarts(body);
+  const lineOf = (offset: number): number => positionAt(starts, offset).line - 1;
+  return { lineOf, lineBefore: (offset) => body.slice(starts[lineOf(offset)], offset) };
+}
+
+function commentsIn(body: string): Comment[] {
+  if (body.indexOf(DELIMITER) === body.lastIndexOf(DELIMITER)) return [];
+  const { lineBefore } = linesOf(body);
   const delimiters = [...blocksOfDelimiters(body)].map(([offset, block]): Delimiter => {
     const end = offset + DELIMITER.length;
     return {
@@ -69,10 +82,10 @@ function commentsIn(body: string, lineBefore: (offset: number) => string): Comme
       isPercentage: PERCENTAGE.test(body.slice(Math.max(0, offset - 1), end + 1)),
     };
   });
-  return pairDelimiters(delimiters).map(([opening, closing]) => ({
-    start: opening.offset,
-    end: closing.offset + DELIMITER.length,
-  }));
+  const pairs = pairDelimiters(delimiters);
+  return outermost(
+    pairs.map(([opening, closing]) => ({ start: opening.offset, end: closing.offset + DELIMITER.length })),
+  );
 }
 
 function neighbourOf(character: string): Neighbour {

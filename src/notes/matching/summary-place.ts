@@ -6,6 +6,7 @@ import type { InsertionPoint } from '../markdown/containers';
 import { footnoteOf } from '../markdown/footnote-syntax';
 import { outlineOf } from '../markdown/headings';
 import { parseMarkdown } from '../markdown/markdown';
+import { outsideComments } from '../user/picture-edit';
 import { pathFoldersOf } from './book-chapters';
 import { studyOutline } from './study-lines';
 
@@ -36,7 +37,8 @@ export function summaryPlace(markdown: string, path: string, chapter: string, ed
   const point = pointAfter(tokens, lines, last);
   // The anchor of the next heading can be the last line of a paragraph or a list.
   const endsWithAnchor = point.line === section.end - 1 && ANCHOR_LINE.test(lines[point.line]!);
-  return { point: endsWithAnchor ? { ...point, line: point.line - 1 } : point, level: section.summaryLevel };
+  const beforeAnchor = endsWithAnchor ? { ...point, line: point.line - 1 } : point;
+  return { point: outsideComments(markdown, beforeAnchor), level: section.summaryLevel };
 }
 
 function sectionOf(markdown: string, path: string, chapter: string, edition: Edition): Section {

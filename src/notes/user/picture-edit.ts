@@ -3,6 +3,7 @@ import type { Token } from 'markdown-it';
 import { captionStartAt } from '../markdown/captions';
 import { isInsertedQuoteAt } from '../markdown/inserted-quotes';
 import { parseInline, parseMarkdown } from '../markdown/markdown';
+import { endOfCommentAt } from '../markdown/obsidian-comments';
 import { withBlankFrontMatter } from '../matching/study-blocks';
 import { markersOf } from '../matching/study-lines';
 import { picturePath } from './picture-path';
@@ -37,7 +38,13 @@ export function insertionBelow(markdown: string, cursorLine: number, text: strin
   const point = insertionPoint(markdown, Math.max(0, Math.min(cursorLine, lines.length - 1)));
   // A cursor in a blank line selects that exact place.
   const last = isBlank(lines[point.line]) ? point : afterDiagrams(parseMarkdown(markdown), lines, point);
-  return insertionAt(markdown, last, text);
+  return insertionAt(markdown, outsideComments(markdown, last), text);
+}
+
+/** Moves a point past an Obsidian comment, which would hide the new blocks. */
+export function outsideComments(markdown: string, point: InsertionPoint): InsertionPoint {
+  const end = endOfCommentAt(withBlankFrontMatter(markdown), point.line);
+  return end === undefined ? point : outsideComments(markdown, insertionPoint(markdown, end));
 }
 
 export function insertionAt(markdown: string, { line, indent, closer }: InsertionPoint, blocks: string): PictureEdit {

@@ -44,10 +44,20 @@ test.each([
   ['an anchor directly below a text', `${CH7}\n\na@\n<a name="8"></a>\n${CH8}`, '### NEW\n'],
   ['sections of the same level', `${CH7}\n\n## Plan\n\na@\n\n${CH8}`, '## NEW'],
   ['an appendix', `${CH7}\n\n### Plan\n\na@\n\n## Links`, '### NEW'],
+  ['a commented heading', `${CH7}\n\n%%\n\na\n\n${CH8}\n\n%%@`, '### NEW\n'],
   ['footnotes', 'a[^1]@\n\n[^1]: b c\n', '## NEW'],
 ])('a summary ends its chapter in notes with %s', (_, template, inserted) => {
   expect(withSummary(template.replace('@', ''))).toBe(template.replace('@', `\n\n${inserted}`));
 });
+
+test.each(['%%\na\n\nb\n%%', 'a\n%%\n\nb\n\n%%', 'a %%b\n\nc%% d\n%%\n\ne\n%%'])(
+  'a picture for any line of %j follows the comment',
+  (comment) => {
+    const markdown = `${comment}\n\nz`;
+    for (const line of comment.split('\n').keys())
+      expect(edited(markdown, insertionBelow(markdown, line, 'NEW'))).toBe(`${comment}\n\nNEW\n\nz`);
+  },
+);
 
 test('a vertical bar stays in its cell of a summary', () => {
   const tables = [{ head: [{ text: 'a' }], rows: [[{ text: '`b || c` | d' }]] }];
