@@ -225,7 +225,7 @@ test('the ending offers the menu of its last step', { tags: 'slow' }, async () =
   await page.getByRole('button', { name: 'Change this step…' }).click();
   for (const name of ['the response from db to ben', 'Lose']) await page.getByRole('menuitem', { name }).click();
   const outcome = page.getByRole('status', { name: 'Outcome' });
-  await expect.poll(() => outcome.innerText()).toMatch(/assumes that every response arrives\.\s+Remarks$/);
+  await expect.poll(() => outcome.innerText()).toMatch(/assumes that every response arrives\.\s+More about this run$/);
   expect(await outcome.textContent()).toContain('a commit without a response may have succeeded');
   await press(page, 'Shift+C', 'ArrowDown', 'Enter');
   expect(await page.getByRole('menuitem').allInnerTexts()).toEqual(['Deliver']);

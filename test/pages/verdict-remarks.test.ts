@@ -24,6 +24,6 @@ test('the trade-off is in a fold below the verdict of a crash', async () => {
   await expect.poll(() => bar.innerText()).toMatch(/^machine-2 crashes after the last response.*\sRemarks$/s);
   const folder = process.env['SCREENSHOTS'];
   if (folder !== undefined) await page.screenshot({ path: join(folder, 'verdict-remarks.png') });
-  await bar.getByText('Remarks').press('Enter');
+  await bar.getByText('More about this run').press('Enter');
   await expect.poll(() => bar.innerText()).toContain('Trade-off: requests queue at a shared disk');
 });

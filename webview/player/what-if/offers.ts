@@ -70,5 +70,5 @@ export function outcomeTemplate({ whatIf, open, stop }: Player): View {
 
 function remarksFold({ details, isWritten }: ResultBar): View {
   if (details === undefined || isWritten) return nothing;
-  return html` <details><summary>Remarks</summary>${details.join(' ')}</details>`;
+  return html` <details><summary>More about this run</summary>${details.join(' ')}</details>`;
 }
