@@ -48,7 +48,7 @@ export const SHOTS = [
   { name: 'summary', size: [1100, 1100], play: showSummary },
   { name: 'signs', size: [1280, 720], play: showLegend },
   { name: 'topic-hover', size: [900, 560], play: showHover },
-  { name: 'passage', size: [1060, 760], play: showPassage },
+  { name: 'passage', size: [1060, 860], play: showPassage },
   { name: 'trace', size: [1280, 740], play: showTrace },
   { name: 'failover', size: [1280, 860], play: showFailover },
   // These shots write files, so they come last.
@@ -166,6 +166,8 @@ async function crashLeader(page, frame) {
 async function showSummary(page, frame) {
   await openChapters(page);
   await page.getByRole('treeitem').filter({ hasText: '7. Transactions' }).click();
+  // Until the chapter is expanded, the first summary belongs to another one.
+  await page.getByRole('treeitem', { name: /^Write skew/ }).first().waitFor();
   await page
     .getByRole('treeitem', { name: /^Summary/ })
     .first()
