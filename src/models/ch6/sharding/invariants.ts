@@ -55,7 +55,7 @@ const scanComplete: Invariant = {
 const noHotShard: Invariant = {
   id: 'no-hot-shard',
   summary: 'Requests never queue at one shard while all other shards are idle.',
-  held: 'no shard is a hot spot',
+  held: 'no single shard has a lasting backlog',
   failure: 'hot spot',
   see: 'ch6/sharding#hot-spots',
   when: 'always',
