@@ -173,6 +173,14 @@ describe('the evidence', () => {
     expect(ringedNames(lessonLayout(id))).toEqual([expect.stringMatching(name)]);
   });
 
+  test.each([
+    ['failover-manual-slowdown', 'db-1: resumed'],
+    ['order-coordinator-pauses', expect.stringContaining('resumed')],
+  ])('of %s is the end of its pause', async (id, name) => {
+    const { trace } = (await openBundled(id)).run;
+    expect(ringedNames(layoutOf(trace, storyPart({ trace, noted: [] })))).toEqual([name]);
+  });
+
   test('of a lost edit is where the server discards it', async () => {
     const pause = { do: 'pause', node: 'server', atUs: 20_050_000, forUs: 21_000_000 } as const;
     const { trace } = (await tryWhatIf(await openBundled('offline-edit-lost'), pause))!.run;

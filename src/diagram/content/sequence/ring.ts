@@ -4,7 +4,6 @@ import { ringedEvent } from '../result/ring-event';
 import { lookOfSentence, shownSentence } from '../result/sentence';
 import type { TextFrame } from '../text-frame';
 import { linesShowing } from './notes/margin-notes';
-import { isFault } from './notes/period-facts';
 import { isLine, isMarker } from './statements';
 import type { Arrow, Note, SequenceContent, Statement } from './statements';
 
@@ -13,7 +12,7 @@ type Line = Arrow | Note;
 export function ringOf(frame: TextFrame, statements: readonly Statement[], isInView: boolean): SequenceContent['ring'] {
   const event = ringedEvent(frame);
   const all = statements.filter(isLine).filter((line) => !isMarker(line));
-  const showing = blockEndingAt(frame, statements.filter(isLine), event) ?? linesShowing(frame, all, event);
+  const showing = linesShowing(frame, all, event);
   // A clock reading has the events of the note beside it.
   const results = showing.filter(
     (line) => line.is === 'arrow' || line.sign?.is !== 'reading' || line.sign.event === event,
@@ -27,19 +26,6 @@ export function ringOf(frame: TextFrame, statements: readonly Statement[], isInV
   // One box around distant lines would cross the lines between them.
   const isAdjacent = all.indexOf(lines.at(-1)!) - all.indexOf(lines[0]!) < showing.length;
   return { lines: isAdjacent ? lines : lines.slice(-1), look };
-}
-
-/** If only the end of a block shows an event, such as a restart, returns the last text of that block. */
-function blockEndingAt(frame: TextFrame, lines: readonly Line[], event: number): Line[] | undefined {
-  const showing = linesShowing(frame, lines, event);
-  const [end] = showing;
-  if (end?.is !== 'note' || end.sign?.is !== 'edge' || end.sign.side !== 'end' || !showing.every(isMarker))
-    return undefined;
-  if (!isFault(end.sign)) return undefined;
-  return lines
-    .slice(0, lines.indexOf(end))
-    .filter((line) => line.is === 'note' && line.lane === end.lane && !isMarker(line))
-    .slice(-1);
 }
 
 /** Returns the line that shows a violation better than the line at which it is detected, if there is one. */

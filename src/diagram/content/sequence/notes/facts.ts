@@ -1,7 +1,7 @@
 /** Converts what a story draws on its lanes to text: labels, cards, rows of ticks, blocks and strips. */
 import { addTo } from '../../../../base/structures/collections';
 import { markAt } from '../../labels/calls';
-import { recovers } from '../../result/sentence';
+import { recovers, shownSentence } from '../../result/sentence';
 import { isLabelDeferred, markLabel } from '../../labels/mark-label';
 import { originGlyphOf } from '../../origin-glyphs';
 import type { WholePeriod } from '../../periods';
@@ -71,18 +71,25 @@ function factAt({ frame, range }: FactSources, event: number, paragraph: Paragra
 }
 
 /** Returns the events whose labels say no more than their period. */
-function replacedByPeriods({ blocks, frame: { scene }, periods }: FactSources): Set<number> {
+function replacedByPeriods({ blocks, frame: { scene }, periods, whole }: FactSources): Set<number> {
   const replaced = new Set(periods.flatMap((each) => each.replaced));
   const faults = periods.map(({ period }) => period).filter(isFault);
   const starts = new Set(faults.map(({ from }) => from));
-  // In an export, the end of a fault keeps its label, because it has no block whose edge would show it.
-  for (const { to } of faults) if (blocks === undefined && !starts.has(to)) replaced.delete(to);
+  // The end of a fault keeps its label in an export, which has no blocks, and if the verdict marks it.
+  const marked = eventsOfVerdict(whole);
+  for (const { to } of faults)
+    if ((blocks === undefined || marked.includes(to)) && !starts.has(to)) replaced.delete(to);
   for (const { period } of blocks ?? [])
     if (period.kind === 'timer' && scene.details.description(period.to) === `${period.lines[0]} ends`)
       replaced.add(period.to);
   // A log's phrase for a fault says no more than its period.
   if (isClusterLog(scene.info.header)) for (const start of starts) replaced.add(start);
   return replaced;
+}
+
+/** The edge of a block has no text that the ring or the highlight could enclose. */
+function eventsOfVerdict(whole: TextFrame): number[] {
+  return [...markAt(whole, ringedEvent(whole)), ...(shownSentence(whole.scene)?.highlight?.events ?? [])];
 }
 
 /** Returns the disk writes whose labels say no more than the written value. */
