@@ -167,7 +167,10 @@ async function showSummary(page, frame) {
   await openChapters(page);
   await page.getByRole('treeitem').filter({ hasText: '7. Transactions' }).click();
   // Until the chapter is expanded, the first summary belongs to another one.
-  await page.getByRole('treeitem', { name: /^Write skew/ }).first().waitFor();
+  await page
+    .getByRole('treeitem', { name: /^Write skew/ })
+    .first()
+    .waitFor();
   await page
     .getByRole('treeitem', { name: /^Summary/ })
     .first()

@@ -64,7 +64,8 @@ export function* layOutFigures(
   let [svg, top, bottom] = ['', 0, 0];
   figures.forEach((data, k) => {
     if (k % columns === 0) top = bottom + GAP_PX / 2;
-    const layer = createStringLayer(false);
+    // The player's column ends between two rows of a figure, so it measures each box.
+    const layer = createStringLayer(false, undefined, otherSteps === undefined);
     bottom = Math.max(
       bottom,
       top + drawFigure(layer, { scene, ruler: FIGURE_RULER, states: others }, withTime(data, time), widthPx).heightPx,
