@@ -6,5 +6,5 @@ test.each([
   ['first\nsecond', 'first second.'],
   ['```\nif (late)\n\tretry();\n```', 'if (late) retry();'],
 ])('the line breaks of %j become spaces', (markdown, text) => {
-  expect(blocksText(readDocument(markdown).blocks)).toBe(text);
+  expect(blocksText(readDocument(markdown, () => {}).blocks)).toBe(text);
 });
