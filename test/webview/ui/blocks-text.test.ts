@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { readDocument } from '../../../src/notes/markdown/pages';
-import { blocksText } from '../../../webview/ui/text/blocks-text';
+import { markdownBlocks } from '../../../src/notes/markdown/note-blocks';
+import { noteLine } from '../../../webview/ui/text/blocks-text';
 
 test.each([
-  ['first\nsecond', 'first second.'],
+  ['first\nsecond', 'first second'],
   ['```\nif (late)\n\tretry();\n```', 'if (late) retry();'],
-])('the line breaks of %j become spaces', (markdown, text) => {
-  expect(blocksText(readDocument(markdown, () => {}).blocks)).toBe(text);
+])('the line breaks of the note %j become spaces', (text, line) => {
+  expect(noteLine({ text, blocks: markdownBlocks(text) }, 100)).toBe(line);
 });

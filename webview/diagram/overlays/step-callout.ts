@@ -1,12 +1,11 @@
 /** Chooses the reader's note that the diagram shows at the current step. */
 import { bylineOf } from '../../../src/base/wording/byline';
-import { truncatedLine } from '../../../src/base/wording/text';
 import type { Callout } from '../../../src/diagram/draw/callout';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { shownNotes } from '../../store/steps/stops';
 import { knownEvents } from '../../store/steps/step-caption';
 import type { Run, Store } from '../../store/store';
-import { blocksText } from '../../ui/text/blocks-text';
+import { noteLine } from '../../ui/text/blocks-text';
 
 interface StepCallout extends Callout {
   /** The note, unless its plain text omits something. */
@@ -23,11 +22,11 @@ export function calloutOfStep(store: Store, run: Run): StepCallout | undefined {
     ({ event, isInNotesFile, text }) => event >= 0 && isInNotesFile && text,
   );
   if (note === undefined) return undefined;
-  const { event, blocks, text = '' } = note;
+  const { event, text = '' } = note;
   return {
     wholeNote: text.length <= MAX_CHARS && !RICH_TEXT.test(text.trim()) ? note : undefined,
     event: knownEvents(store, run).includes(event) ? event : store.step,
-    text: truncatedLine(blocks === undefined ? text : blocksText(blocks), MAX_CHARS),
+    text: noteLine(note, MAX_CHARS),
     byline: `${bylineOf(note) ?? 'Note'}${others.length === 0 ? '' : ` · ${others.length} more`}`,
   };
 }

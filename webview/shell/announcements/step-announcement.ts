@@ -1,7 +1,6 @@
 /** The text that a screen reader gets for the current step. It says nothing that the screen hides. */
 import { bylineOf } from '../../../src/base/wording/byline';
 import { withoutMarkup } from '../../../src/base/markdown/inline-markup';
-import { truncatedLine } from '../../../src/base/wording/text';
 import { foldLabel } from '../../../src/diagram/content/labels/fold-labels';
 import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import { describeSpan } from '../../../src/diagram/timeline/annotations';
@@ -22,7 +21,7 @@ import {
 import { stepPosition } from '../../store/steps/step-position';
 import { currentStop, resultNotes, shownNotes } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
-import { blocksText, withFullStop } from '../../ui/text/blocks-text';
+import { noteLine, withFullStop } from '../../ui/text/blocks-text';
 import { spokenEnding, withSpokenTask } from '../../ui/lesson/lesson-ending';
 
 const MAX_NOTE_CHARS = 500;
@@ -77,9 +76,8 @@ function lessonTexts(store: Store, run: Run): string[] {
 }
 
 function spokenNote(note: PinnedNote): string {
-  const { author, blocks, text = '' } = note;
-  const lead = author ? `Note by ${bylineOf(note)}` : (bylineOf(note) ?? 'Note');
-  const spoken = truncatedLine(blocks === undefined ? text : blocksText(blocks), MAX_NOTE_CHARS);
+  const lead = note.author ? `Note by ${bylineOf(note)}` : (bylineOf(note) ?? 'Note');
+  const spoken = noteLine(note, MAX_NOTE_CHARS);
   return `${lead}: ${withFullStop(spoken)}`;
 }
 

@@ -1,21 +1,19 @@
 /** Converts Markdown blocks to one line of plain text. */
-import type { Block, Inline } from '../../../src/rpc/messages';
+import { truncatedLine } from '../../../src/base/wording/text';
+import type { Block, Inline, PinnedNote } from '../../../src/rpc/messages';
 
 /** A full stop makes a screen reader pause, so that a list item or a note does not run into the next one. */
 export function withFullStop(text: string): string {
   return text === '' || /[.!?…:;,][”"»)]?$/.test(text) ? text : `${text}.`;
 }
 
-export function blocksText(blocks: readonly Block[]): string {
-  return blocks
-    .map((block) =>
-      withFullStop(
-        blockText(block)
-          .replace(/[\n\t]+/g, ' ')
-          .trim(),
-      ),
-    )
-    .join(' ');
+/** The line breaks of a note become spaces, also in plain text, which has no blocks. */
+export function noteLine({ blocks, text = '' }: Pick<PinnedNote, 'blocks' | 'text'>, maxChars: number): string {
+  return truncatedLine((blocks === undefined ? text : blocksText(blocks)).replace(/[\r\n\t]+/g, ' '), maxChars);
+}
+
+function blocksText(blocks: readonly Block[]): string {
+  return blocks.map((block) => withFullStop(blockText(block).trim())).join(' ');
 }
 
 function blockText(block: Block): string {
