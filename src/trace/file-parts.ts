@@ -10,6 +10,8 @@ export interface FilePart {
   readonly execution: number;
   /** Undefined if a new note belongs to the whole file. */
   readonly reference: string | undefined;
+  /** The reference of a span trace, even if it is alone in its file. A collector appends further traces. */
+  readonly identity?: string;
   /** Returns the first execution of any part of the file, or undefined if the file has no such part. */
   executionOf(reference: string): number | undefined;
 }

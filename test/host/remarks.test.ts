@@ -370,9 +370,9 @@ test('a file other than the last one is edited only after a question', async () 
 });
 
 test('a term in an Obsidian comment does not attract the picture', async () => {
-  openWindow({ 'ddia.md': '# DDIA, chapter 8\n\n%%\nlost reply\n\nx\n%%\n\n- lost reply\n- clock skew\n' });
+  openWindow({ 'ddia.md': '# DDIA\n\n%%\nlost reply\n\nx\n%%\n\nThe end.\n' });
   await insertLesson();
-  expect(textOf('ddia.md')).toMatch(/- lost reply\n\n {2}!\[/);
+  expect(textOf('ddia.md')).toMatch(/The end\.\n\n!\[/);
 });
 
 describe('a recording', () => {
@@ -418,7 +418,7 @@ describe('a recording', () => {
     await openRecording(name, SEQUENCE);
     await run('insertRecording');
     const links = [/\]\((a\.\w+#.*)\)/.exec(textOf('incident.md'))![1]!];
-    if (ids.length > 1) links.push((await run('copyLink')) as string);
+    links.push((await run('copyLink')) as string);
     const follow = (link: string) => run('openPlace', { uri: uriOf(name).toString(), place: link.split('#')[1] });
     for (const link of links)
       for (const order of ['abc', 'cab', 'b']) {

@@ -8,9 +8,11 @@ import { partLabel } from '../io/named-parts';
 export function tracePart(groups: readonly (readonly Span[])[], index: number): FilePart {
   // The result must not retain the spans of the other groups.
   const ids = groups.map(traceIdsOf);
+  const identity = partLabel('trace', ids[index]![0]!);
   return {
     execution: index + 1,
-    reference: ids.length > 1 ? partLabel('trace', ids[index]![0]!) : undefined,
+    reference: ids.length > 1 ? identity : undefined,
+    identity,
     executionOf: memoize((reference: string) => {
       const found = ids.findIndex((group) => group.some((id) => partLabel('trace', id) === reference));
       return found < 0 ? undefined : found + 1;

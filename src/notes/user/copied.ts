@@ -37,11 +37,9 @@ export function linkTo(path: string, trace: Trace, event: number, execution?: nu
 }
 
 /** A reference survives a change of the file's order. An author's diagram also needs the number, for its branches. */
-export function selectionOf(
-  trace: Trace,
-  execution: number | undefined,
-  part = filePartOf(trace)?.reference,
-): RunSelection {
+export function selectionOf(trace: Trace, execution: number | undefined): RunSelection {
+  const filePart = filePartOf(trace);
+  const part = filePart?.identity ?? filePart?.reference;
   const needsNumber = part === undefined || diagramOriginOf(trace) !== undefined;
   return { execution: needsNumber ? execution : undefined, isWhole: isWholeDiagram(trace), part };
 }

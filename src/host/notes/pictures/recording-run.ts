@@ -65,7 +65,7 @@ export async function recordingRun(
     caption: '',
     title: recording.title,
     key,
-    link: isLinked ? linksTo(shown, settings.part, document) : undefined,
+    link: isLinked ? linksTo(shown, document) : undefined,
     quote: reportQuote(recording.title, trace, recording.explanation),
     notes: [],
     includes: (event) => isInPart(recording, event),
@@ -137,14 +137,10 @@ async function readPart(
 }
 
 /** A link cannot name a selection of files, so each file gets its own. */
-function linksTo(
-  { uri, run: { info, trace } }: ShownRecording,
-  { reference }: RecordingPart,
-  document: TextDocument,
-): string {
+function linksTo({ uri, run: { info, trace } }: ShownRecording, document: TextDocument): string {
   const { labels = [], shown = 1 } = info.executions ?? {};
   const selected = selectedPaths(uri)?.map((path) => fileIn(uri, path));
-  const selection = selectionOf(trace, labels.length > 1 ? shown : undefined, reference);
+  const selection = selectionOf(trace, labels.length > 1 ? shown : undefined);
   const choice = selected === undefined ? formatSelection(selection) : '';
   const pathOf = (file: Uri): string => {
     if (isBundled(file)) return `${BUNDLED_SCHEME}:${linkPath(file.path)}`;
