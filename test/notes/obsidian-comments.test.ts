@@ -34,8 +34,15 @@ test('without a stray delimiter, exactly the comments are omitted', () => {
   expect(documentsOf(PARTS, PARTS, PARTS).filter((text) => !isExact(text))).toEqual([]);
 });
 
-test('stray delimiters before and after a comment do not publish it', () => {
+test('stray delimiters around or inside a comment do not publish it', () => {
   const documents = [documentsOf(STRAYS, PARTS), documentsOf(PARTS, STRAYS), documentsOf(STRAYS, PARTS, STRAYS)].flat();
+  documents.push(...STRAYS.map((stray) => `%%\n${stray.replaceAll('PUBLIC', 'SECRET')}\n%%`));
+  expect(documents.filter((text) => exportedWords(text).includes('SECRET'))).toEqual([]);
+});
+
+test('an unclosed comment does not publish the comments before it', () => {
+  const parts = [...PARTS, 'PUBLIC %%\nSECRET\n%%'];
+  const documents = documentsOf(parts, parts, ['%%\nPUBLIC', '%% PUBLIC', '%%PUBLIC']);
   expect(documents.filter((text) => exportedWords(text).includes('SECRET'))).toEqual([]);
 });
 

@@ -32,7 +32,7 @@ const PAIRING_COST: Record<Neighbour, Record<Neighbour, number>> = {
   text: { edge: 2, space: 2, text: 1 },
 };
 const CROSS_BLOCK_COST = 1;
-/** A delimiter on its own line usually pairs with another such delimiter. */
+/** A comment that starts with a line break usually ends with one. */
 const MISMATCH_COST = 2;
 const STRAY_AT_EDGE_COST = 2;
 /** The high cost selects the fewest strays, as Obsidian does. The low one finds a comment between two strays. */
@@ -40,7 +40,18 @@ const [HIGH_STRAY_COST, LOW_STRAY_COST] = [1_000, 1];
 
 /** The pairs can overlap. */
 export function pairDelimiters(delimiters: readonly Delimiter[]): Pair[] {
-  return [HIGH_STRAY_COST, LOW_STRAY_COST].flatMap((strayCost) => cheapestPairs(delimiters, strayCost));
+  const cheapest = [HIGH_STRAY_COST, LOW_STRAY_COST].flatMap((strayCost) => cheapestPairs(delimiters, strayCost));
+  return [...cheapest, ...pairsBeforeUnclosed(delimiters)];
+}
+
+/** A last delimiter at the start of a line can open a comment that is not closed. The others then pair in order. */
+function pairsBeforeUnclosed(delimiters: readonly Delimiter[]): Pair[] {
+  if (delimiters.length % 2 === 0 || delimiters.at(-1)!.before !== 'edge') return [];
+  const pairs = Array.from({ length: (delimiters.length - 1) / 2 }, (_, k): Pair => [
+    delimiters[2 * k]!,
+    delimiters[2 * k + 1]!,
+  ]);
+  return pairs.every(isSymmetric) ? pairs : [];
 }
 
 function cheapestPairs(delimiters: readonly Delimiter[], strayCost: number): Pair[] {
@@ -76,13 +87,13 @@ function pairCost(opening: Delimiter, closing: Delimiter): number {
   const cost =
     PAIRING_COST[opening.before][opening.after] +
     PAIRING_COST[closing.after][closing.before] +
-    (isAlone(opening) === isAlone(closing) ? 0 : MISMATCH_COST);
+    (isSymmetric([opening, closing]) ? 0 : MISMATCH_COST);
   if (opening.block === closing.block) return cost;
   return opening.isPercentage ? Infinity : cost + CROSS_BLOCK_COST;
 }
 
-function isAlone({ before, after }: Delimiter): boolean {
-  return before === 'edge' && after === 'edge';
+function isSymmetric([opening, closing]: Pair): boolean {
+  return (opening.after === 'edge') === (closing.before === 'edge');
 }
 
 function isAtEdge({ before, after, isPercentage }: Delimiter): boolean {
