@@ -7,7 +7,7 @@ import { kindOfFlags } from '../../../src/trace/sentence';
 import { labelOf, nodeOf } from '../../../src/trace/trace';
 import type { EventDetails } from '../../../src/trace/trace';
 import type { Opened, Trial } from '../what-if-trials';
-import { errorCount, skipsStoryStep, workOf } from './run-facts';
+import { errorCount, interruptsOperation, skipsStoryStep, workOf } from './run-facts';
 
 const CONVERGENCE = /converge|replicas-agree|devices-agree/;
 const CONVERGENCE_LESSONS = ['eventually-consistent', 'read-repair'];
@@ -59,6 +59,7 @@ export function checkHarmlessFaults(id: string, original: Opened, trials: readon
     const turnsGray = kind === 'neutral' && kindOfFlags(verdict!) === 'remedy';
     if (turnsGray && (workOf(changed).length < workOf(original).length || skipsStoryStep(changed, original))) continue;
     if (turnsGray && matches(changed.run.trace, verdict!.at!).length === 0) continue;
+    if (turnsGray && interruptsOperation(changed.run.trace)) continue;
     expect.soft(kind, where).toBe(kindOfFlags(verdict!));
   }
   return harmless;

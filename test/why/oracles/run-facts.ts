@@ -17,6 +17,13 @@ export function errorCount(trace: Trace): number {
   return matches(trace, { kind: 'invoke' }).length - answered.length;
 }
 
+/** Whether a client crashes before a response that it could still get after the end of the run. */
+export function interruptsOperation(trace: Trace): boolean {
+  const countOf = (kind: 'invoke' | 'return', crash: number): number =>
+    matches(trace, { kind, node: nodeOf(trace, crash) }).filter((event) => event < crash).length;
+  return matches(trace, { kind: 'crash' }).some((crash) => countOf('invoke', crash) > countOf('return', crash));
+}
+
 function endsWithLeader(trace: Trace): boolean {
   const roles = new Map<string, string>();
   for (let event = 0; event < trace.length; event++) {
@@ -38,6 +45,20 @@ function hasRaftMajority({ model, nodes, faults }: WorldSpec): boolean {
   return model.id === 'raft' && 2 * servers.filter(({ id }) => !lost.includes(id)).length > servers.length;
 }
 
+/** Whether a client's entry is first decided by a server that has last replicated its log in a later term. */
+function decidesInheritedEntry(trace: Trace): boolean {
+  const firstDecisions = new Map<number, boolean>();
+  for (const event of matches(trace, { kind: 'decide' })) {
+    const { value } = trace.detail(event) as { value: { index: number; term: number; command: unknown } };
+    const sends = matches(trace, { kind: 'send', type: 'AppendEntries', from: nodeOf(trace, event) });
+    const last = sends.findLast((send) => send < event);
+    if (last === undefined || firstDecisions.has(value.index)) continue;
+    const { body } = trace.detail(last) as { body: { term: number } };
+    firstDecisions.set(value.index, value.command !== null && body.term > value.term);
+  }
+  return [...firstDecisions.values()].includes(true);
+}
+
 function followsSlowBackend(trace: Trace): boolean {
   const [slow = Infinity] = matches(trace, { kind: 'deliver', type: 'PartDone', from: 'news' });
   return matches(trace, { kind: 'send', type: 'Response' }).every((event) => event > slow);
@@ -52,6 +73,7 @@ export function workOf({ draft: { scenario } }: Opened): string[] {
     'a majority of Raft servers': hasRaftMajority(scenario.world),
     'a page that is faster than the slow backend': scenario.world.model.id === 'fan-out' && !followsSlowBackend(trace),
     'a decision': matches(trace, { kind: 'decide' }).length > 0,
+    'an entry that a new leader commits': scenario.world.model.id === 'raft' && decidesInheritedEntry(trace),
     'a suspicion by the φ detector': matches(trace, { kind: 'timer', name: 'phi' }).length > 0,
     'a primary that steps down': matches(trace, { kind: 'state', role: 'stepped down' }).length > 0,
     'all keys on a node':
