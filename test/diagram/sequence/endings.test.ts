@@ -59,6 +59,8 @@ function expectTruePicture(story: Story): void {
   const all = storyPart(story);
   const part = { ...all, events: all.events.slice(0, MAX_EVENTS) };
   const fitted = layoutOf(trace, part);
+  // Without its fault, a run can have only heartbeats, which a story omits.
+  if (part.events.length === 0) return expect(fitted.diagram.rows, id).toEqual([]);
   const laneOf = (event: number): number => fitted.diagram.heads.findIndex(({ nodes }) => nodes[0] === node[event]);
   const deliveries = part.events
     .filter((event) => kind[event] === KIND.deliver)

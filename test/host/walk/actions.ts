@@ -284,7 +284,15 @@ export const ACTIONS = {
       const isClean = window.documents.find(uri)?.isDirty !== true;
       const save = (): unknown => window.pressSave();
       const mayFail = isClean && page!.whatIf !== '';
-      return keeping(reader, mayFail ? failure : undefined, save, () => expectSaved(reader));
+      // A what-if can equal a variant that has unsaved edits in another tab. Those edits must stay unsaved.
+      const othersDirty = window.disk
+        .uris()
+        .filter((each) => each.path !== uri.path && window.documents.find(each)?.isDirty);
+      return keeping(reader, mayFail ? failure : undefined, save, () => {
+        if (othersDirty.some(({ path }) => path === reader.uri.path))
+          expect(window.documents.find(reader.uri)!.isDirty).toBe(true);
+        else expectSaved(reader);
+      });
     },
   },
   saveAs: { weight: 1, applies: inOwnFile, run: saveAs },
