@@ -21,7 +21,9 @@ test('the trade-off is in a fold below the verdict of a crash', async () => {
   await head.click({ force: true });
   await page.getByRole('menuitem', { name: 'Crash', exact: true }).click();
   const bar = page.getByRole('status', { name: 'Outcome' });
-  await expect.poll(() => bar.innerText()).toMatch(/^machine-2 crashes after the last response.*\sMore about this run$/s);
+  await expect
+    .poll(() => bar.innerText())
+    .toMatch(/^machine-2 crashes after the last response.*\sMore about this run$/s);
   const folder = process.env['SCREENSHOTS'];
   if (folder !== undefined) await page.screenshot({ path: join(folder, 'verdict-remarks.png') });
   await bar.getByText('More about this run').press('Enter');
