@@ -1,6 +1,6 @@
 /** Checks the pairing of `%%` on generated documents, in which PUBLIC and SECRET say what the author means. */
 import { expect, test } from 'vitest';
-import { withoutObsidianComments } from '../../src/notes/markdown/obsidian-comments';
+import { endOfCommentAt, withoutObsidianComments } from '../../src/notes/markdown/obsidian-comments';
 
 const PARTS = [
   'PUBLIC',
@@ -38,6 +38,31 @@ test('stray delimiters around or inside a comment do not publish it', () => {
   const documents = [documentsOf(STRAYS, PARTS), documentsOf(PARTS, STRAYS), documentsOf(STRAYS, PARTS, STRAYS)].flat();
   documents.push(...STRAYS.map((stray) => `%%\n${stray.replaceAll('PUBLIC', 'SECRET')}\n%%`));
   expect(documents.filter((text) => exportedWords(text).includes('SECRET'))).toEqual([]);
+});
+
+test('one stray delimiter publishes no comment, although all delimiters have the same neighbours', () => {
+  const comments = [
+    'PUBLIC %% SECRET %% PUBLIC',
+    'PUBLIC %% SECRET\n\nSECRET %% PUBLIC',
+    'PUBLIC%%SECRET\n\nSECRET%%PUBLIC',
+    'PUBLIC %%\nSECRET\n%%',
+  ];
+  const documents = [
+    documentsOf(STRAYS, comments, comments),
+    documentsOf(comments, STRAYS, comments),
+    documentsOf(comments, comments, STRAYS),
+  ].flat();
+  expect(documents.filter((text) => exportedWords(text).includes('SECRET'))).toEqual([]);
+});
+
+test('the text between the spaced comments of two paragraphs stays', () => {
+  expect(isExact('PUBLIC %% SECRET %% PUBLIC\n\nPUBLIC %% SECRET %% PUBLIC')).toBe(true);
+});
+
+test.for(['\n', '\r\n', '\r'])('a line inside a comment has its last line, with the line break %j', (lineBreak) => {
+  const lines = ['a', '', '%%', 'b', '', '%%', '', 'c %%d%%'];
+  const ends = lines.map((_, line) => endOfCommentAt(lines.join(lineBreak), line));
+  expect(ends).toEqual([undefined, undefined, 5, 5, 5, undefined, undefined, undefined]);
 });
 
 test('an unclosed comment does not publish the comments before it', () => {

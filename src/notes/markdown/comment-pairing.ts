@@ -25,22 +25,29 @@ interface Step {
   readonly cost: number;
 }
 
+/** The costs of a stray delimiter, and of a comment that spans blocks. */
+interface Weights {
+  readonly stray: number;
+  readonly crossBlock: number;
+}
+
 /** The cost of opening a comment, by the neighbours outside and inside it. Closing is the mirror image. */
 const PAIRING_COST: Record<Neighbour, Record<Neighbour, number>> = {
   edge: { edge: 0, space: 0, text: 0 },
-  space: { edge: 2, space: 1, text: 0 },
+  space: { edge: 1, space: 1, text: 0 },
   text: { edge: 2, space: 2, text: 1 },
 };
-const CROSS_BLOCK_COST = 1;
 /** A comment that starts with a line break usually ends with one. */
 const MISMATCH_COST = 2;
 const STRAY_AT_EDGE_COST = 2;
-/** The high cost selects the fewest strays, as Obsidian does. The low one finds a comment between two strays. */
-const [HIGH_STRAY_COST, LOW_STRAY_COST] = [1_000, 1];
+/** Selects the fewest strays, as Obsidian does. Block boundaries do not decide which delimiter is the stray. */
+const FEWEST_STRAYS: Weights = { stray: 1_000, crossBlock: 0 };
+/** Finds a comment between two strays, but does not prefer it to two comments in adjacent blocks. */
+const CHEAP_STRAYS: Weights = { stray: 1, crossBlock: 1 };
 
 /** The pairs can overlap. */
 export function pairDelimiters(delimiters: readonly Delimiter[]): Pair[] {
-  const cheapest = [HIGH_STRAY_COST, LOW_STRAY_COST].flatMap((strayCost) => cheapestPairs(delimiters, strayCost));
+  const cheapest = [FEWEST_STRAYS, CHEAP_STRAYS].flatMap((weights) => cheapestPairs(delimiters, weights));
   return [...cheapest, ...pairsBeforeUnclosed(delimiters)];
 }
 
@@ -54,8 +61,8 @@ function pairsBeforeUnclosed(delimiters: readonly Delimiter[]): Pair[] {
   return pairs.every(isSymmetric) ? pairs : [];
 }
 
-function cheapestPairs(delimiters: readonly Delimiter[], strayCost: number): Pair[] {
-  const steps = delimiters.map((_, k) => stepsAt(delimiters, k, strayCost));
+function cheapestPairs(delimiters: readonly Delimiter[], weights: Weights): Pair[] {
+  const steps = delimiters.map((_, k) => stepsAt(delimiters, k, weights));
   const costFrom = new Array<number>(delimiters.length + 1).fill(0);
   for (let k = delimiters.length - 1; k >= 0; k--)
     costFrom[k] = Math.min(...steps[k]!.map(({ length, cost }) => cost + costFrom[k + length]!));
@@ -74,22 +81,24 @@ function cheapestPairs(delimiters: readonly Delimiter[], strayCost: number): Pai
 }
 
 /** A delimiter is a stray, or opens a comment. That comment can contain one stray. */
-function stepsAt(delimiters: readonly Delimiter[], k: number, strayCost: number): Step[] {
+function stepsAt(delimiters: readonly Delimiter[], k: number, weights: Weights): Step[] {
   const [first, second, third] = [delimiters[k]!, delimiters[k + 1], delimiters[k + 2]];
-  const steps = [{ length: 1, cost: strayCost + (isAtEdge(first) ? STRAY_AT_EDGE_COST : 0) }];
-  if (second) steps.push({ length: 2, cost: pairCost(first, second) });
-  if (second && third && !isAtEdge(second))
-    steps.push({ length: 3, cost: pairCost(first, third) + (second.isPercentage ? strayCost : HIGH_STRAY_COST) });
+  const steps = [{ length: 1, cost: weights.stray + (isAtEdge(first) ? STRAY_AT_EDGE_COST : 0) }];
+  if (second) steps.push({ length: 2, cost: pairCost(first, second, weights) });
+  if (second && third && !isAtEdge(second)) {
+    const innerStray = second.isPercentage ? weights.stray : FEWEST_STRAYS.stray;
+    steps.push({ length: 3, cost: pairCost(first, third, weights) + innerStray });
+  }
   return steps;
 }
 
-function pairCost(opening: Delimiter, closing: Delimiter): number {
+function pairCost(opening: Delimiter, closing: Delimiter, weights: Weights): number {
   const cost =
     PAIRING_COST[opening.before][opening.after] +
     PAIRING_COST[closing.after][closing.before] +
     (isSymmetric([opening, closing]) ? 0 : MISMATCH_COST);
   if (opening.block === closing.block) return cost;
-  return opening.isPercentage ? Infinity : cost + CROSS_BLOCK_COST;
+  return opening.isPercentage ? Infinity : cost + weights.crossBlock;
 }
 
 function isSymmetric([opening, closing]: Pair): boolean {
