@@ -32,7 +32,7 @@ export async function showCopy(view: View, id: string): Promise<void> {
 }
 
 /** Steps a first visit to its question, which stops the further keys. */
-export async function stepToQuestion({ page }: View): Promise<void> {
+export async function stepToQuestion({ page }: Pick<View, 'page'>): Promise<void> {
   await page.getByRole('button', { name: 'Show the whole run' }).waitFor();
   const steps = Number(await page.getByRole('slider').getAttribute('max'));
   // A question after the result shares its step, and needs one more key.

@@ -6,6 +6,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { sharedBrowser } from '../browser';
 import { lessonWindow } from '../host/lesson-window';
 import { axeViolations } from './axe';
+import { stepToQuestion } from './bundled-run';
 import { connectView } from './connected-view';
 import { LAPTOP } from './lessons/editor-fit';
 import { exportedPlayer } from './lessons/exported';
@@ -164,6 +165,17 @@ describe.each(VIEWS)('the $diagram diagram of the $app', (kind: View) => {
     for (const key of ['ArrowUp', 'Enter', 'Enter']) await page.keyboard.press(key);
     await expect.poll(view.banner).toMatch(/is lost; s5 crashes at/);
   });
+});
+
+test('before the answer, Shift+C in the editor says why it opens no menu', async () => {
+  const { page, menu } = await open({ app: 'editor', diagram: 'space-time' });
+  const toast = page.locator('.toast:visible');
+  await page.keyboard.press('Shift+C');
+  await expect.poll(() => toast.allInnerTexts()).toEqual([expect.stringContaining('A question follows')]);
+  await stepToQuestion({ page });
+  await page.keyboard.press('Shift+C');
+  await expect.poll(() => toast.allInnerTexts()).toEqual(['Answer or skip the question first']);
+  expect(await menu.count()).toBe(0);
 });
 
 describe('in the player', () => {

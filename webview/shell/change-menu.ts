@@ -2,6 +2,8 @@
 import { stepTargets } from '../../src/diagram/content/change-targets';
 import { lastChangeableEvent } from '../store/steps/changeable';
 import { eventsOfStep } from '../store/steps/step-position';
+import { isAtQuestion } from '../store/steps/stops';
+import type { Store } from '../store/store';
 import { closeChangeMenu, openChangeMenu, removeChangeMarker } from '../ui/change-menu/change-menu';
 import type { MenuRequest } from '../ui/change-menu/change-menu';
 import type { Services } from './services';
@@ -34,12 +36,7 @@ export function createChangeMenu({ scope, store, transport, player }: Services, 
     open,
     openAtStep() {
       const lastShown = lastChangeableEvent(store);
-      if (lastShown === undefined)
-        return store.refuse(
-          store.run?.visit === undefined
-            ? 'This view of the run cannot be changed'
-            : 'Answer or skip the question first',
-        );
+      if (lastShown === undefined) return store.refuse(refusalOf(store));
       const { left, top, width } = stage.getBoundingClientRect();
       const anchor = { x: left + width / 3, y: top + BELOW_HEADS_PX };
       void open({ targets: stepTargets(store.run!, eventsOfStep(store), lastShown), anchor });
@@ -72,4 +69,10 @@ export function createChangeMenu({ scope, store, transport, player }: Services, 
     stage.classList.toggle('change-pending', isOutdated);
     stage.ariaBusy = isOutdated ? 'true' : null;
   }
+}
+
+function refusalOf(store: Store): string {
+  if (isAtQuestion(store)) return 'Answer or skip the question first';
+  if (store.run?.visit?.limit === undefined) return 'This view of the run cannot be changed';
+  return 'A question follows in this lesson. Step to it first, or select Show the whole run';
 }

@@ -135,12 +135,20 @@ async function openMenu(menu: string): Promise<Locator> {
 
 async function perform(action: Action): Promise<void> {
   if ('entry' in action) return (await openMenu(action.menu)).getByText(action.entry, { exact: true }).click();
+  if (action.key === 'Shift+C') await endFirstVisit();
   await view.page
     .locator('.stage :is(.view, fl-sequence-view, .panels):visible')
     .or(view.page.locator('.view-choice'))
     .last()
     .focus();
   await view.page.keyboard.press(action.key);
+}
+
+/** An open question refuses the menu of changes. `change-menu.test.ts` checks that refusal. */
+async function endFirstVisit(): Promise<void> {
+  const wholeRun = view.page.getByRole('button', { name: 'Show the whole run' });
+  if (await wholeRun.isVisible()) await wholeRun.click();
+  await settle();
 }
 
 /** Closes what the action has opened, so that the other actions are still offered. The current step stays. */
@@ -151,9 +159,14 @@ async function leaveMode(action: Action): Promise<void> {
   if (name === 'x') await view.command('toggleCones');
   if (name === 'w' || name === 'Why did this happen?') await page.keyboard.press('Escape');
   if (name === 'k' || name === 'Clocks') await cycleClocks();
-  if (name === 'Space') await page.keyboard.press('ArrowLeft');
+  if (name === 'Space') await stopPlayback();
   if (await page.locator('dialog[open], :popover-open, .change-menu-backdrop, input:focus, textarea:focus').count())
     await page.keyboard.press('Escape');
+}
+
+/** Playback can end at any time, so the check and the click are one task. */
+function stopPlayback(): Promise<void> {
+  return view.page.evaluate(() => document.querySelector<HTMLElement>('[title="Pause (Space)"]')?.click());
 }
 
 /** Shows the remaining clocks, and so returns to the first. With logical clocks, a span trace offers no tree. */
