@@ -1,6 +1,7 @@
 /** Checks the pairing of `%%` on generated documents, in which PUBLIC and SECRET say what the author means. */
 import { expect, test } from 'vitest';
 import { endOfCommentAt, withoutObsidianComments } from '../../src/notes/markdown/obsidian-comments';
+import { parseNotesFile } from '../../src/notes/user/notes-file';
 
 const PARTS = [
   'PUBLIC',
@@ -40,19 +41,48 @@ test('stray delimiters around or inside a comment do not publish it', () => {
   expect(documents.filter((text) => exportedWords(text).includes('SECRET'))).toEqual([]);
 });
 
-test('one stray delimiter publishes no comment, although all delimiters have the same neighbours', () => {
+test('a later stray delimiter publishes no comment, although all delimiters have the same neighbours', () => {
   const comments = [
     'PUBLIC %% SECRET %% PUBLIC',
     'PUBLIC %% SECRET\n\nSECRET %% PUBLIC',
     'PUBLIC%%SECRET\n\nSECRET%%PUBLIC',
     'PUBLIC %%\nSECRET\n%%',
   ];
-  const documents = [
-    documentsOf(STRAYS, comments, comments),
-    documentsOf(comments, STRAYS, comments),
-    documentsOf(comments, comments, STRAYS),
-  ].flat();
+  const documents = [...documentsOf(comments, STRAYS), ...documentsOf(comments, comments, STRAYS)];
   expect(documents.filter((text) => exportedWords(text).includes('SECRET'))).toEqual([]);
+});
+
+test.for([
+  'PUBLIC %%SECRET%% PUBLIC\n\n## PUBLIC\n\nPUBLIC 80%% PUBLIC',
+  'PUBLIC %% SECRET %% PUBLIC\n\nPUBLIC\n\nPUBLIC %% PUBLIC',
+  'PUBLIC %%SECRET%% PUBLIC\n\n%%\nPUBLIC',
+  '%% ```mermaid\nSECRET\n``` %%\n\nPUBLIC %%SECRET%%',
+])('exactly the comments of %j are omitted', (text) => {
+  expect(isExact(text)).toBe(true);
+});
+
+test('no comment is published, and no other text is omitted, without a notice of the doubt', () => {
+  const parts = [...PARTS, 'PUBLIC %% SECRET\n\nSECRET %% PUBLIC'];
+  const endsInCode = ['%%\n```\nSECRET\n```%%', '%% don`t SECRET %% `a`'];
+  const documents = [...documentsOf(STRAYS, parts), ...documentsOf(parts, STRAYS), ...endsInCode];
+  const hasDoubt = (text: string) => withoutObsidianComments(text).notices.some(({ is }) => is !== 'comment');
+  expect(documents.filter((text) => !isExact(text) && !hasDoubt(text))).toEqual([]);
+});
+
+test.for([
+  '%%\n## The whole run\n\n*— Anna, 2026-11-23*\n\nSECRET\n%%',
+  '%% ## The whole run\n\n*— Anna, 2026-11-23*\n\nSECRET %%',
+  '%%\n## Draft\nSECRET\n%%',
+])('the comment %j starts no note in a notes file', (comment) => {
+  const note = '## The whole run\n\n*— Anna, 2026-11-22*\n\nPUBLIC';
+  const { notes, problems } = parseNotesFile(['# Notes', comment, note, comment, note, comment].join('\n\n'));
+  expect(notes.map(({ text }) => exportedWords(text))).toEqual([['PUBLIC'], ['PUBLIC']]);
+  expect(problems).toEqual([]);
+});
+
+test('the stray delimiters of two notes do not join them', () => {
+  const { notes } = parseNotesFile('## The whole run\n\n%% a\n\n## The whole run\n\n%% b\n');
+  expect(notes.map(({ text }) => text)).toEqual(['%% a', '%% b']);
 });
 
 test('the text between the spaced comments of two paragraphs stays', () => {

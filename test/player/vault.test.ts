@@ -35,7 +35,8 @@ test.each<[string, string, number[]]>([
   for (const saved of [markdown, `\uFEFF${markdown.replaceAll('\n', '\r\n')}`]) {
     const { deck, warnings } = await build(saved);
     expect(deck).toEqual((await build(visible)).deck);
-    expect(warnings).toEqual(lines.map(warningAt));
+    const omissions = warnings.filter((warning) => !warning.includes('is unpaired'));
+    expect(omissions).toEqual(lines.map((line) => expect.stringContaining(warningAt(line))));
     const quoted = (text: string) => studyBlocks(text, '').blocks.map((block) => block.inline());
     expect(quoted(saved)).toEqual(quoted(visible));
   }
@@ -56,6 +57,14 @@ test.each([
 ])('%j has no comment', async (markdown) => {
   expect(await htmlOf(markdown)).toContain('kept');
   expect((await build(markdown)).warnings.join()).not.toContain('Obsidian');
+});
+
+test.each([
+  ['a\n\n%%\nb', /^a\.md, line 3: A %% is unpaired, so the text after it is included\./],
+  ['a %% b\n\nc %% d\n\ne %% f', /^a\.md, line 1: .* ambiguous, so all text up to the last %% of line 5 is omitted\./],
+  ['100%% of a %%b%%', /^a\.md, line 1: An Obsidian comment \(%%\) is omitted\.$/],
+])('the warning for %j says what to check', async (markdown, warning) => {
+  expect((await build(markdown)).warnings).toEqual([expect.stringMatching(warning)]);
 });
 
 test('the export of one chapter names only its own comments', async () => {

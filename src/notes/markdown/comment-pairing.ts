@@ -25,44 +25,43 @@ interface Step {
   readonly cost: number;
 }
 
-/** The costs of a stray delimiter, and of a comment that spans blocks. */
-interface Weights {
-  readonly stray: number;
-  readonly crossBlock: number;
-}
-
 /** The cost of opening a comment, by the neighbours outside and inside it. Closing is the mirror image. */
 const PAIRING_COST: Record<Neighbour, Record<Neighbour, number>> = {
   edge: { edge: 0, space: 0, text: 0 },
   space: { edge: 1, space: 1, text: 0 },
   text: { edge: 2, space: 2, text: 1 },
 };
+const MAX_PLAUSIBLE_COST = 1;
+const CROSS_BLOCK_COST = 1;
 /** A comment that starts with a line break usually ends with one. */
 const MISMATCH_COST = 2;
 const STRAY_AT_EDGE_COST = 2;
-/** Selects the fewest strays, as Obsidian does. Block boundaries do not decide which delimiter is the stray. */
-const FEWEST_STRAYS: Weights = { stray: 1_000, crossBlock: 0 };
-/** Finds a comment between two strays, but does not prefer it to two comments in adjacent blocks. */
-const CHEAP_STRAYS: Weights = { stray: 1, crossBlock: 1 };
+/** The high cost selects the fewest strays, as Obsidian does. The low one finds a comment between two strays. */
+const [HIGH_STRAY_COST, LOW_STRAY_COST] = [1_000, 1];
 
 /** The pairs can overlap. */
 export function pairDelimiters(delimiters: readonly Delimiter[]): Pair[] {
-  const cheapest = [FEWEST_STRAYS, CHEAP_STRAYS].flatMap((weights) => cheapestPairs(delimiters, weights));
-  return [...cheapest, ...pairsBeforeUnclosed(delimiters)];
+  const cheapest = [HIGH_STRAY_COST, LOW_STRAY_COST].flatMap((strayCost) => cheapestPairs(delimiters, strayCost));
+  return [...cheapest, ...pairsInOrder(delimiters)];
 }
 
-/** A last delimiter at the start of a line can open a comment that is not closed. The others then pair in order. */
-function pairsBeforeUnclosed(delimiters: readonly Delimiter[]): Pair[] {
-  if (delimiters.length % 2 === 0 || delimiters.at(-1)!.before !== 'edge') return [];
-  const pairs = Array.from({ length: (delimiters.length - 1) / 2 }, (_, k): Pair => [
+/** Obsidian pairs the delimiters in order. That reading counts if each pair has the shape of a comment. */
+function pairsInOrder(delimiters: readonly Delimiter[]): Pair[] {
+  const pairs = Array.from({ length: Math.floor(delimiters.length / 2) }, (_, k): Pair => [
     delimiters[2 * k]!,
     delimiters[2 * k + 1]!,
   ]);
-  return pairs.every(isSymmetric) ? pairs : [];
+  return pairs.every(isPlausible) ? pairs : [];
 }
 
-function cheapestPairs(delimiters: readonly Delimiter[], weights: Weights): Pair[] {
-  const steps = delimiters.map((_, k) => stepsAt(delimiters, k, weights));
+function isPlausible([opening, closing]: Pair): boolean {
+  const costs = [PAIRING_COST[opening.before][opening.after], PAIRING_COST[closing.after][closing.before]];
+  const hasPercentage = opening.isPercentage || (closing.isPercentage && opening.block !== closing.block);
+  return Math.max(...costs) <= MAX_PLAUSIBLE_COST && isSymmetric([opening, closing]) && !hasPercentage;
+}
+
+function cheapestPairs(delimiters: readonly Delimiter[], strayCost: number): Pair[] {
+  const steps = delimiters.map((_, k) => stepsAt(delimiters, k, strayCost));
   const costFrom = new Array<number>(delimiters.length + 1).fill(0);
   for (let k = delimiters.length - 1; k >= 0; k--)
     costFrom[k] = Math.min(...steps[k]!.map(({ length, cost }) => cost + costFrom[k + length]!));
@@ -81,24 +80,22 @@ function cheapestPairs(delimiters: readonly Delimiter[], weights: Weights): Pair
 }
 
 /** A delimiter is a stray, or opens a comment. That comment can contain one stray. */
-function stepsAt(delimiters: readonly Delimiter[], k: number, weights: Weights): Step[] {
+function stepsAt(delimiters: readonly Delimiter[], k: number, strayCost: number): Step[] {
   const [first, second, third] = [delimiters[k]!, delimiters[k + 1], delimiters[k + 2]];
-  const steps = [{ length: 1, cost: weights.stray + (isAtEdge(first) ? STRAY_AT_EDGE_COST : 0) }];
-  if (second) steps.push({ length: 2, cost: pairCost(first, second, weights) });
-  if (second && third && !isAtEdge(second)) {
-    const innerStray = second.isPercentage ? weights.stray : FEWEST_STRAYS.stray;
-    steps.push({ length: 3, cost: pairCost(first, third, weights) + innerStray });
-  }
+  const steps = [{ length: 1, cost: strayCost + (isAtEdge(first) ? STRAY_AT_EDGE_COST : 0) }];
+  if (second) steps.push({ length: 2, cost: pairCost(first, second) });
+  if (second && third && !isAtEdge(second))
+    steps.push({ length: 3, cost: pairCost(first, third) + (second.isPercentage ? strayCost : HIGH_STRAY_COST) });
   return steps;
 }
 
-function pairCost(opening: Delimiter, closing: Delimiter, weights: Weights): number {
+function pairCost(opening: Delimiter, closing: Delimiter): number {
   const cost =
     PAIRING_COST[opening.before][opening.after] +
     PAIRING_COST[closing.after][closing.before] +
     (isSymmetric([opening, closing]) ? 0 : MISMATCH_COST);
   if (opening.block === closing.block) return cost;
-  return opening.isPercentage ? Infinity : cost + weights.crossBlock;
+  return opening.isPercentage ? Infinity : cost + CROSS_BLOCK_COST;
 }
 
 function isSymmetric([opening, closing]: Pair): boolean {

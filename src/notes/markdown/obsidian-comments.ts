@@ -11,8 +11,14 @@ import { parseMarkdown } from './markdown';
 export interface UncommentedText {
   /** The remaining text keeps its line numbers. */
   readonly text: string;
-  /** The zero-based line at which each comment starts. */
-  readonly commentLines: readonly number[];
+  readonly notices: readonly CommentNotice[];
+}
+
+/** Reports a comment or an unpaired delimiter. Lines are zero-based. */
+export interface CommentNotice {
+  readonly is: 'comment' | 'ambiguous' | 'unpaired';
+  readonly line: number;
+  readonly lastLine: number;
 }
 
 /** Offsets that include the delimiters. `end` is exclusive. */
@@ -21,7 +27,16 @@ interface Comment {
   readonly end: number;
 }
 
+interface Pairing {
+  /** An ambiguous comment contains further delimiters. */
+  readonly comments: readonly (Comment & { readonly isAmbiguous: boolean })[];
+  /** The offsets of the delimiters outside the comments, except percentages. */
+  readonly unpaired: readonly number[];
+}
+
 const DELIMITER = '%%';
+const MAX_PASSES = 4;
+const ADVICE = String.raw`Close each comment, and write a literal %% as \%%.`;
 const UNESCAPED_DELIMITER = /(?<!\\)%%/g;
 const NUMBERED_DELIMITER = /%\uE000(\d+)%/g;
 const VERBATIM_HTML =
@@ -33,20 +48,34 @@ const BLANK_REST_OF_LINE = /[ \t]*$/my;
 
 /** `body` is `markdown` with blank front matter, in which `%%` is no delimiter. */
 export function withoutObsidianComments(markdown: string, body = markdown): UncommentedText {
-  const comments = commentsIn(body);
-  if (comments.length === 0) return { text: markdown, commentLines: [] };
-  const { lineOf, lineBefore } = linesOf(body);
-  const shift = markdown.length - body.length;
-  let text = markdown.slice(0, shift + comments[0]!.start);
-  for (const [k, { start, end }] of comments.entries())
-    text += remainderOf(lineBefore(start), body.slice(start, end), body.slice(end, comments[k + 1]?.start));
-  return { text, commentLines: comments.map(({ start }) => lineOf(start)) };
+  if (!body.includes(DELIMITER)) return { text: markdown, notices: [] };
+  const notices: CommentNotice[] = [];
+  let text = body;
+  let pairing = pairingOf(text);
+  // A fence in a comment can turn a later comment into code, until the first one is removed.
+  for (let pass = 0; pass < MAX_PASSES && pairing.comments.length > 0; pass++) {
+    const { lineOf } = linesOf(text);
+    for (const { start, end, isAmbiguous } of pairing.comments)
+      notices.push({ is: isAmbiguous ? 'ambiguous' : 'comment', line: lineOf(start), lastLine: lineOf(end) });
+    text = withoutRanges(text, pairing.comments);
+    pairing = pairingOf(text);
+  }
+  const remaining = [...pairing.unpaired, ...pairing.comments.map(({ start }) => start)];
+  for (const line of remaining.map(linesOf(text).lineOf)) notices.push({ is: 'unpaired', line, lastLine: line });
+  if (text === body) return { text: markdown, notices };
+  return { text: withStartOf(markdown, body, text), notices };
+}
+
+/** Returns the ranges of the unambiguous comments that consist of whole lines. */
+export function blockComments(body: string): Comment[] {
+  const isBlock = ({ start, end }: Comment): boolean => /[\r\n]/.test(body[start - 1] ?? '\n') && endsLine(body, end);
+  return pairingOf(body).comments.filter((comment) => !comment.isAmbiguous && isBlock(comment));
 }
 
 /** Returns the zero-based last line of the comment that continues after a line, if there is one. */
 export function endOfCommentAt(body: string, line: number): number | undefined {
   const { lineOf } = linesOf(body);
-  const comment = commentsIn(body).find(({ start, end }) => lineOf(start) <= line && line < lineOf(end));
+  const comment = pairingOf(body).comments.find(({ start, end }) => lineOf(start) <= line && line < lineOf(end));
   return comment && lineOf(comment.end);
 }
 
@@ -58,9 +87,35 @@ export function withEscapedDelimiters(markdown: string): string {
   return markdown.replace(/:\/\/\S*|%%/g, (match, offset: number) => (offsets.has(offset) ? '%&#37;' : match));
 }
 
-/** `lines` are zero-based. */
-export function omittedCommentWarnings(file: string, lines: readonly number[]): string[] {
-  return [...new Set(lines)].map((line) => `${file}, line ${line + 1}: An Obsidian comment (%%) is omitted.`);
+/** `firstLine` is the zero-based line of the file at which the uncommented text starts. */
+export function commentWarnings(file: string, notices: readonly CommentNotice[], firstLine = 0): string[] {
+  const warnings = notices
+    .toSorted((a, b) => a.line - b.line)
+    .map(
+      ({ is, line, lastLine }) => `${file}, line ${firstLine + line + 1}: ${noticeText(is, firstLine + lastLine + 1)}`,
+    );
+  return [...new Set(warnings)];
+}
+
+function noticeText(kind: CommentNotice['is'], lastLine: number): string {
+  if (kind === 'unpaired') return `A %% is unpaired, so the text after it is included. ${ADVICE}`;
+  const omitted = 'An Obsidian comment (%%) is omitted.';
+  if (kind === 'comment') return omitted;
+  return `${omitted} Its end is ambiguous, so all text up to the last %% of line ${lastLine} is omitted. ${ADVICE}`;
+}
+
+/** Restores the front matter. `text` is `body` without its comments, so the two start alike. */
+function withStartOf(markdown: string, body: string, text: string): string {
+  const firstDelimiter = body.indexOf(DELIMITER);
+  return markdown.slice(0, markdown.length - body.length + firstDelimiter) + text.slice(firstDelimiter);
+}
+
+function withoutRanges(body: string, comments: readonly Comment[]): string {
+  const { lineBefore } = linesOf(body);
+  let text = body.slice(0, comments[0]!.start);
+  for (const [k, { start, end }] of comments.entries())
+    text += remainderOf(lineBefore(start), body.slice(start, end), body.slice(end, comments[k + 1]?.start));
+  return text;
 }
 
 function linesOf(body: string): { lineOf: (offset: number) => number; lineBefore: (offset: number) => string } {
@@ -69,8 +124,8 @@ function linesOf(body: string): { lineOf: (offset: number) => number; lineBefore
   return { lineOf, lineBefore: (offset) => body.slice(starts[lineOf(offset)], offset) };
 }
 
-function commentsIn(body: string): Comment[] {
-  if (body.indexOf(DELIMITER) === body.lastIndexOf(DELIMITER)) return [];
+function pairingOf(body: string): Pairing {
+  if (!body.includes(DELIMITER)) return { comments: [], unpaired: [] };
   const { lineBefore } = linesOf(body);
   const delimiters = [...blocksOfDelimiters(body)].map(([offset, block]): Delimiter => {
     const end = offset + DELIMITER.length;
@@ -83,9 +138,18 @@ function commentsIn(body: string): Comment[] {
     };
   });
   const pairs = pairDelimiters(delimiters);
-  return outermost(
+  const comments = outermost(
     pairs.map(([opening, closing]) => ({ start: opening.offset, end: closing.offset + DELIMITER.length })),
   );
+  const counts = comments.map(() => 0);
+  const unpaired: number[] = [];
+  let at = 0;
+  for (const { offset, isPercentage } of delimiters) {
+    while (at < comments.length && comments[at]!.end <= offset) at++;
+    if (at < comments.length && comments[at]!.start <= offset) counts[at]!++;
+    else if (!isPercentage) unpaired.push(offset);
+  }
+  return { comments: comments.map((comment, k) => ({ ...comment, isAmbiguous: counts[k]! > 2 })), unpaired };
 }
 
 function neighbourOf(character: string): Neighbour {

@@ -1,6 +1,7 @@
 /** Classifies the lines of a notes file: code, headings and author lines. */
-import { lineStarts } from '../../scenario/parse/lines';
+import { lineStarts, positionAt } from '../../scenario/parse/lines';
 import { unescapedText } from '../markdown/markdown-text';
+import { blockComments } from '../markdown/obsidian-comments';
 import { endsLikeAuthorLine, isAuthorRow, joinedAuthorLineAt, parseAuthorLine } from './author-line';
 import type { AuthorLine } from './author-line';
 import { commonMarkCode, notesFileCode } from './code-lines';
@@ -12,7 +13,7 @@ export interface Line {
   /** End offset, excluding the line break. */
   readonly end: number;
   readonly text: string;
-  /** Whether the line is inside a fenced block or is a fence. */
+  /** Whether the line is a part of a fenced block, or of an Obsidian comment in a file. */
   readonly isCode: boolean;
   /** Set for an author line that was split from the end of other text. */
   readonly isJoined?: true;
@@ -26,6 +27,10 @@ const MAX_WRAPPED_LINES = 8;
 export function linesOfFile(text: string): { readonly lines: Line[]; readonly doubtful: DoubtfulLine | undefined } {
   const texts = text.split(LINE_BREAK);
   const { isCode, doubtful } = notesFileCode(texts, looksLikeNoteStart);
+  // A note that is commented out remains a comment in the text of the previous note.
+  const starts = lineStarts(text);
+  for (const { start, end } of blockComments(text))
+    isCode.fill(1, positionAt(starts, start).line - 1, positionAt(starts, end).line);
   return { lines: linesOf(text, texts, isCode), doubtful };
 }
 

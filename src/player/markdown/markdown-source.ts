@@ -3,7 +3,7 @@ import { grouped } from '../../base/wording/count';
 import { damageNotice, repairText } from '../../notes/encoding/repair';
 import { containsLine, notesChapters, partsOfChapter } from '../../notes/matching/notes-chapters';
 import { withBlankFrontMatter } from '../../notes/matching/study-blocks';
-import { omittedCommentWarnings, withoutObsidianComments } from '../../notes/markdown/obsidian-comments';
+import { commentWarnings, withoutObsidianComments } from '../../notes/markdown/obsidian-comments';
 import { MAX_PAGE_CHARS, readDocument } from '../../notes/markdown/pages';
 import type { LineRange } from '../../notes/markdown/pages';
 import type { Block } from '../../rpc/messages';
@@ -31,7 +31,7 @@ export async function readMarkdown(environment: Environment, file: string, chapt
   const { text: written, codePage } = repairText(await environment.readText(file));
   if (written.length > MAX_PAGE_CHARS)
     throw new PageError(`the file has ${grouped(written.length)} characters; the limit is ${grouped(MAX_PAGE_CHARS)}`);
-  const { text: markdown, commentLines } = withoutObsidianComments(written, bodyOf(written));
+  const { text: markdown, notices } = withoutObsidianComments(written, bodyOf(written));
   const body = bodyOf(markdown);
   const lines = new Map<Block | string, LineRange>();
   // The outline copies some headings, so they are identified by their anchors.
@@ -47,7 +47,10 @@ export async function readMarkdown(environment: Environment, file: string, chapt
   const sections = outlineOf(leaves, loaded.pictures);
   const problems = [
     ...loaded.problems,
-    ...omittedCommentWarnings(environment.nameOf(file), commentLines.filter(includesLine)),
+    ...commentWarnings(
+      environment.nameOf(file),
+      notices.filter(({ line }) => includesLine(line)),
+    ),
   ];
   const encodingWarning = environment.encodingWarningOf?.(file);
   if (encodingWarning !== undefined) problems.push(encodingWarning);

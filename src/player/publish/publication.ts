@@ -5,7 +5,7 @@ import type { ReaderNote } from '../../notes/user/notes-file';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
 import { folderOf } from '../../notes/user/run-name';
 import type { PinnedNote } from '../../rpc/messages';
-import { omittedCommentWarnings, withoutObsidianComments } from '../../notes/markdown/obsidian-comments';
+import { commentWarnings, withoutObsidianComments } from '../../notes/markdown/obsidian-comments';
 import { lineStarts, positionAt } from '../../scenario/parse/lines';
 import { omission } from '../workspace/deck-files';
 import type { PublishHost } from './ignore-rules';
@@ -124,11 +124,10 @@ export async function createPublication(host: PublishHost, selection: Selection)
 
   function withoutComments(file: NotesFile): NotesFile {
     const notes = file.notes.map((note) => {
-      const { text, commentLines } = withoutObsidianComments(note.text);
-      if (commentLines.length === 0) return note;
+      const { text, notices } = withoutObsidianComments(note.text);
+      if (notices.length === 0) return note;
       const firstLine = positionAt(lineStarts(file.source ?? ''), note.bodySpan.start).line - 1;
-      const lines = commentLines.map((line) => firstLine + line);
-      for (const warning of omittedCommentWarnings(displayed(file.address), lines)) omittedComments.add(warning);
+      for (const warning of commentWarnings(displayed(file.address), notices, firstLine)) omittedComments.add(warning);
       return { ...note, text: text.trim() };
     });
     return { ...file, notes };
