@@ -73,6 +73,7 @@ test.for([
   '%%\n## The whole run\n\n*— Anna, 2026-11-23*\n\nSECRET\n%%',
   '%% ## The whole run\n\n*— Anna, 2026-11-23*\n\nSECRET %%',
   '%%\n## Draft\nSECRET\n%%',
+  '%%\n## Draft\nSECRET %%SECRET%% SECRET\n%%',
 ])('the comment %j starts no note in a notes file', (comment) => {
   const note = '## The whole run\n\n*— Anna, 2026-11-22*\n\nPUBLIC';
   const { notes, problems } = parseNotesFile(['# Notes', comment, note, comment, note, comment].join('\n\n'));

@@ -61,8 +61,10 @@ test.each([
 
 test.each([
   ['a\n\n%%\nb', /^a\.md, line 3: A %% is unpaired, so the text after it is included\./],
-  ['a %% b\n\nc %% d\n\ne %% f', /^a\.md, line 1: .* ambiguous, so all text up to the last %% of line 5 is omitted\./],
-  ['100%% of a %%b%%', /^a\.md, line 1: An Obsidian comment \(%%\) is omitted\.$/],
+  ['a %% b\n\nc %% d\n\ne %% f', /^a\.md, line 1: .* ambiguous, so all text up to line 5 is omitted\./],
+  ['chapter 5%% b', /^a\.md, line 1: A %% is unpaired/],
+  ['a %%b\n\n# c\n\n80%% d', /^a\.md, line 1: .* It ends in line 5\.$/],
+  ['a %%b%%', /^a\.md, line 1: An Obsidian comment \(%%\) is omitted\.$/],
 ])('the warning for %j says what to check', async (markdown, warning) => {
   expect((await build(markdown)).warnings).toEqual([expect.stringMatching(warning)]);
 });

@@ -28,16 +28,17 @@ interface Comment {
 }
 
 interface Pairing {
-  /** An ambiguous comment contains further delimiters. */
-  readonly comments: readonly (Comment & { readonly isAmbiguous: boolean })[];
-  /** The offsets of the delimiters outside the comments, except percentages. */
+  /** A comment with inner delimiters is ambiguous. */
+  readonly comments: readonly (Comment & { readonly innerDelimiters: number })[];
+  /** The offsets of the delimiters outside the comments. */
   readonly unpaired: readonly number[];
 }
 
 const DELIMITER = '%%';
 const MAX_PASSES = 4;
-const ADVICE = String.raw`Close each comment, and write a literal %% as \%%.`;
+const ADVICE = String.raw`Close each comment outside code, and write a literal %% as \%%.`;
 const UNESCAPED_DELIMITER = /(?<!\\)%%/g;
+const LONE_DELIMITER = /^%%[ \t]*$/gm;
 const NUMBERED_DELIMITER = /%\uE000(\d+)%/g;
 const VERBATIM_HTML =
   /<!--.*?(?:-->|$)|<(pre|code|script|style)\b[^<]*(?:<(?!\/?\1\b)[^<]*)*<\/\1>|<div[^<>]*\bmermaid\b.*?(?:<\/div>|$)/gis;
@@ -55,8 +56,8 @@ export function withoutObsidianComments(markdown: string, body = markdown): Unco
   // A fence in a comment can turn a later comment into code, until the first one is removed.
   for (let pass = 0; pass < MAX_PASSES && pairing.comments.length > 0; pass++) {
     const { lineOf } = linesOf(text);
-    for (const { start, end, isAmbiguous } of pairing.comments)
-      notices.push({ is: isAmbiguous ? 'ambiguous' : 'comment', line: lineOf(start), lastLine: lineOf(end) });
+    for (const { start, end, innerDelimiters } of pairing.comments)
+      notices.push({ is: innerDelimiters > 0 ? 'ambiguous' : 'comment', line: lineOf(start), lastLine: lineOf(end) });
     text = withoutRanges(text, pairing.comments);
     pairing = pairingOf(text);
   }
@@ -66,10 +67,12 @@ export function withoutObsidianComments(markdown: string, body = markdown): Unco
   return { text: withStartOf(markdown, body, text), notices };
 }
 
-/** Returns the ranges of the unambiguous comments that consist of whole lines. */
+/** Returns the ranges of the comments that consist of whole lines. */
 export function blockComments(body: string): Comment[] {
   const isBlock = ({ start, end }: Comment): boolean => /[\r\n]/.test(body[start - 1] ?? '\n') && endsLine(body, end);
-  return pairingOf(body).comments.filter((comment) => !comment.isAmbiguous && isBlock(comment));
+  return pairingOf(body)
+    .comments.flatMap((comment) => (comment.innerDelimiters === 0 ? [comment] : fencedParts(body, comment)))
+    .filter(isBlock);
 }
 
 /** Returns the zero-based last line of the comment that continues after a line, if there is one. */
@@ -91,23 +94,31 @@ export function withEscapedDelimiters(markdown: string): string {
 export function commentWarnings(file: string, notices: readonly CommentNotice[], firstLine = 0): string[] {
   const warnings = notices
     .toSorted((a, b) => a.line - b.line)
-    .map(
-      ({ is, line, lastLine }) => `${file}, line ${firstLine + line + 1}: ${noticeText(is, firstLine + lastLine + 1)}`,
-    );
+    .map((notice) => `${file}, line ${firstLine + notice.line + 1}: ${noticeText(notice, firstLine)}`);
   return [...new Set(warnings)];
 }
 
-function noticeText(kind: CommentNotice['is'], lastLine: number): string {
-  if (kind === 'unpaired') return `A %% is unpaired, so the text after it is included. ${ADVICE}`;
+function noticeText({ is, line, lastLine }: CommentNotice, firstLine: number): string {
+  if (is === 'unpaired') return `A %% is unpaired, so the text after it is included. ${ADVICE}`;
   const omitted = 'An Obsidian comment (%%) is omitted.';
-  if (kind === 'comment') return omitted;
-  return `${omitted} Its end is ambiguous, so all text up to the last %% of line ${lastLine} is omitted. ${ADVICE}`;
+  const end = `line ${firstLine + lastLine + 1}`;
+  if (is === 'comment') return line === lastLine ? omitted : `${omitted} It ends in ${end}.`;
+  return `${omitted} Its end is ambiguous, so all text up to ${end} is omitted. ${ADVICE}`;
 }
 
 /** Restores the front matter. `text` is `body` without its comments, so the two start alike. */
 function withStartOf(markdown: string, body: string, text: string): string {
   const firstDelimiter = body.indexOf(DELIMITER);
   return markdown.slice(0, markdown.length - body.length + firstDelimiter) + text.slice(firstDelimiter);
+}
+
+/** Pairs those delimiters of an ambiguous comment that are alone in their lines. An odd number of them gives no pair. */
+function fencedParts(body: string, { start, end }: Comment): Comment[] {
+  const offsets = [...body.slice(start, end).matchAll(LONE_DELIMITER)].map(({ index }) => start + index);
+  if (offsets.length % 2 === 1) return [];
+  return offsets.flatMap((offset, k) =>
+    k % 2 === 0 ? { start: offset, end: offsets[k + 1]! + DELIMITER.length } : [],
+  );
 }
 
 function withoutRanges(body: string, comments: readonly Comment[]): string {
@@ -144,12 +155,12 @@ function pairingOf(body: string): Pairing {
   const counts = comments.map(() => 0);
   const unpaired: number[] = [];
   let at = 0;
-  for (const { offset, isPercentage } of delimiters) {
+  for (const { offset } of delimiters) {
     while (at < comments.length && comments[at]!.end <= offset) at++;
     if (at < comments.length && comments[at]!.start <= offset) counts[at]!++;
-    else if (!isPercentage) unpaired.push(offset);
+    else unpaired.push(offset);
   }
-  return { comments: comments.map((comment, k) => ({ ...comment, isAmbiguous: counts[k]! > 2 })), unpaired };
+  return { comments: comments.map((comment, k) => ({ ...comment, innerDelimiters: counts[k]! - 2 })), unpaired };
 }
 
 function neighbourOf(character: string): Neighbour {
