@@ -172,16 +172,20 @@ function zoneDifference(a: Lane, b: Lane, differences: number[]): number | undef
 function skewShifts(lanes: readonly Lane[], edges: readonly Edge[]): ReadonlyMap<number, number> {
   const indexOf = new Map(lanes.map(({ name }, n) => [name, n]));
   const usable = edges.filter(({ from, to, isCertain }) => isCertain || from.t - to.t < MAX_UNCERTAIN_SKEW_US);
-  for (const tolerance of SKEW_TOLERANCES_US) {
-    const constraints = usable.map(({ from, to }) => ({
-      from: indexOf.get(from.node)!,
-      to: indexOf.get(to.node)!,
-      sent: from.t,
-      arrived: to.t + to.line.resolution + tolerance,
-    }));
-    if (constraints.every(({ sent, arrived }) => sent <= arrived)) break;
-    const shifts = minimalSkew(constraints, lanes.length);
-    if (shifts.size > 0) return shifts;
-  }
+  const certain = edges.filter(({ isCertain }) => isCertain);
+  // If no shift fits, a wrong pair of messages is more likely than a drift.
+  const edgeSets = certain.length > 0 ? [usable, certain] : [usable];
+  for (const tolerance of SKEW_TOLERANCES_US)
+    for (const edgeSet of edgeSets) {
+      const constraints = edgeSet.map(({ from, to }) => ({
+        from: indexOf.get(from.node)!,
+        to: indexOf.get(to.node)!,
+        sent: from.t,
+        arrived: to.t + to.line.resolution + tolerance,
+      }));
+      if (constraints.every(({ sent, arrived }) => sent <= arrived)) return new Map();
+      const shifts = minimalSkew(constraints, lanes.length);
+      if (shifts.size > 0) return shifts;
+    }
   return new Map();
 }

@@ -23,6 +23,8 @@ export function* pairLogMessages({ lanes }: Run): Generator<void, { messages: Lo
 export function* connectMessages(run: Run): Generator<void, Map<LogEvent, LogEvent>> {
   const { messages, pairs } = yield* pairLogMessages(run);
   const sendOf = new Map<LogEvent, LogEvent>();
+  // A guess that contradicts the aligned clocks is rejected. A certain pair can do so, because clocks drift.
+  const guessed = new Set(pairs.guessed);
   messages.forEach((message, n) => {
     if (message.kind === 'send') message.detail = { msg: n + 1, ...message.detail, fate: 'unrecorded' };
   });
@@ -30,8 +32,9 @@ export function* connectMessages(run: Run): Generator<void, Map<LogEvent, LogEve
     if (arrival.kind === 'send') return;
     const { body, ...detail } = arrival.detail;
     const paired = messages[pairs.sendOf[n]!];
+    const maxEarlyUs = guessed.has(pairs.sendOf[n]!) ? arrival.line.resolution + SAME_STEP_US : MAX_EARLY_US;
     const send =
-      paired !== undefined && !mayHaveEarlierCause(arrival, paired, run) && !(paired.t - arrival.t > MAX_EARLY_US)
+      paired !== undefined && !mayHaveEarlierCause(arrival, paired, run) && !(paired.t - arrival.t > maxEarlyUs)
         ? paired
         : impliedSend(run, arrival, { msg: n + 1, to: arrival.node, type: detail['type'], body, untimed: true });
     if (send === undefined) return void (arrival.detail = { msg: n + 1, ...detail, fate: 'unrecorded' });
