@@ -52,6 +52,16 @@ describe('a block', () => {
     expect(Math.max(...widthsAt(360))).toBeLessThan(20);
   });
 
+  test('repeats its label beside the bar of an open operation', () => {
+    const picture = drawSequence(lessonLayout('quorum-write-back'));
+    const write = rectOf(select(picture, 'seq-operation')[0]!);
+    const baselines = select(picture, 'seq-outage-label').map(({ attributes }) =>
+      Number(/translate\((\S+)/.exec(String(attributes['transform']))![1]),
+    );
+    // The text is rotated, so it lies to the left of its baseline.
+    expect(Math.min(...baselines)).toBeLessThan(write.left);
+  });
+
   test('reveals neither its duration nor that a timer will fire', () => {
     const pause = storyNamed('lease-expires-fenced').trace.kind.indexOf(KIND.pause);
     const paused = pastLayout('lease-expires-fenced', pause);

@@ -47,14 +47,17 @@ function barLayerOf({ kind }: Block): number {
 
 /** A wide block needs a label only where its name has scrolled out of view. */
 function repeatedLabels(
-  { boxes, lanes, scrolls }: SequenceLayout,
+  { boxes, diagram, lanes, scrolls }: SequenceLayout,
   block: Block,
   { top, bottom }: Box,
   covering: readonly Box[],
 ): SvgNode[] {
-  const { kind, lane, start } = block;
-  const [label, x, isWide] = [LABELS[kind], lanes.xOf(lane), lanes.blocks.length > 0];
+  const { end = Infinity, kind, lane, start } = block;
+  const [label, isWide] = [LABELS[kind], lanes.blocks.length > 0];
   if (label === undefined || (isWide && !scrolls)) return [];
+  // The bar of an operation would cover a label on the lane.
+  const hasBar = diagram.bars.some((bar) => bar.lane === lane && bar.from < end && bar.to > start + 1);
+  const x = lanes.xOf(lane) - (hasBar ? WIDTH_PX : 0);
   const firstY = isWide ? top + 2 * LABEL_INTERVAL_PX : boxes[start]!.bottom;
   if (firstY + LABEL_PX > bottom) return [];
   const taken = [...covering, ...boxes.slice(start).flatMap(({ parts }) => parts)];
