@@ -1,5 +1,7 @@
 /** The strips, blocks and cards in the lanes of a story, on bundled scenarios and on small traces. */
 import { describe, expect, test } from 'vitest';
+import { runToEnd } from '../../src/base/job';
+import { sceneOf } from '../../src/diagram/content/scene-of';
 import { clockErrorAt } from '../../src/diagram/content/heads/clock-error';
 import { drawWindow } from '../../src/diagram/draw/window';
 import { formatDuration } from '../../src/base/wording/duration';
@@ -11,6 +13,7 @@ import { fitStrips, placeStrips } from '../../src/diagram/strips/place';
 import { positionToY } from '../../src/diagram/placement/row-positions';
 import type { Scene } from '../../src/diagram/scene/scene';
 import { withStrips } from '../../src/diagram/strips/layout';
+import { layOutPage } from '../../src/formats/svg/page';
 import { MODELS } from '../../src/models/registry';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
@@ -225,6 +228,32 @@ describe('a block', () => {
   test('shows a lower bound if the run ends first', () => {
     const trace = recorded([...steps.slice(0, 4), { t: 3_000_000, node: 'b', kind: 'note', text: 'ends' }]);
     expect(laneOf(trace, 'a').captions).toEqual(['leader', 'paused ≥ 2 s']);
+  });
+
+  describe('of a wait that outlasts the story', () => {
+    const trace = recorded(
+      [
+        steps[0]!,
+        { t: 1_000_000, node: 'a', kind: 'state', cause: 0, set: { lock: 'x' } },
+        { t: 3_000_000, node: 'a', kind: 'note', text: 'the last event of the story' },
+        { t: 4_000_000, node: 'a', kind: 'state', cause: 0, set: { lock: null } },
+        { t: 9_000_000, node: 'a', kind: 'note', text: 'ends' },
+      ],
+      {
+        nodes: [{ id: 'a', role: 'server' }],
+        show: { tracks: { span: { server: [{ while: 'lock', word: 'waits for', look: 'waits' }] } } },
+      },
+    );
+    const { window } = runToEnd(layOutPage(trace, { story: true, events: [0, 1, 2] }));
+
+    test('has its true duration in an export', () => {
+      expect(laneOf(trace, 'a', window.lanes).captions).toEqual(['waits for x 3 s']);
+    });
+
+    test('has a bound that ends with the loaded part of its track', () => {
+      const lanes = withStrips({ ...window, scene: runToEnd(sceneOf(trace, 3)) });
+      expect(laneOf(trace, 'a', lanes).captions).toEqual(['waits for x ≥ 2 s']);
+    });
   });
 
   test('shows an upper bound if the time of a crash is an estimate', () => {

@@ -180,7 +180,7 @@ function durationText({ bound, fromUs, toUs }: Duration): string {
 
 function statedDuration(scene: Scene, range: StripRange, period: Period): Duration | undefined {
   const { kind, to, untilUs, hasDuration } = period;
-  // An export does not load the tracks after its story, where a lease may still be renewed.
+  // The tracks after a story may not be loaded, and a lease may still be renewed there.
   if (range.isWhole && untilUs !== undefined && range.positionOfTime(untilUs) > range.last) return undefined;
   // The tracks after a window may not be loaded, and a period of a comparison may start and end in different runs.
   const isEndKnown = range.isWhole || (to >= 0 && (kind !== 'lease' || to <= range.lastEvent));
@@ -201,7 +201,10 @@ function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): Duration
     return isBounded ? { bound: '≤ ', fromUs: t[last]!, toUs: t[to]! } : undefined;
   }
   if (to >= 0) return { bound: '', fromUs: t[from]!, toUs: untilUs ?? t[to]! };
-  return kind === 'waits' || kind === 'paused' ? { bound: '≥ ', fromUs: t[from]!, toUs: t[length - 1]! } : undefined;
+  if (kind !== 'waits' && kind !== 'paused') return undefined;
+  // A wait may end in a part of its track that is not loaded.
+  const knownLength = kind === 'waits' ? Math.min(scene.tracks.length, length) : length;
+  return { bound: '≥ ', fromUs: t[from]!, toUs: t[knownLength - 1]! };
 }
 
 function replacedBy(scene: Scene, { axis, start }: StripRange, period: Period, from: Position): readonly number[] {

@@ -86,7 +86,7 @@ export function* sceneOf(
       phrase: (i) => captionPhraseOf(trace, i),
       want() {},
     },
-    tracks: { of: tracks.of, want() {} },
+    tracks: { of: tracks.of, length: tracks.length, want() {} },
     pins,
     placings: placings ?? (order && placingsOf(order)),
     sentence: sentenceOf(trace),

@@ -54,7 +54,7 @@ export interface Scene {
     want(from: number, to: number): void;
   };
   /** Track changes by lane. `want` requests the missing changes before an event. */
-  readonly tracks: Pick<ChangeLists, 'of'> & { want(to: number): void };
+  readonly tracks: Pick<ChangeLists, 'of' | 'length'> & { want(to: number): void };
   readonly pins: ScenePins;
   readonly placings: Placings | undefined;
   readonly sentence?: Sentence | undefined;

@@ -117,7 +117,9 @@ export function* pageBaseOf(trace: Trace, options: SvgOptions): Generator<string
   const { paired } = options;
   const selectedLanes = selectLanes(trace, options);
   const shown = selectEvents(trace, options, selectedLanes);
-  const alone = yield* yieldingEmptyChunks(sceneOf(trace, shown.to, overlaysOf(options)));
+  // The effects of a story's last event, and the ends of its periods, come after that event.
+  const tracksTo = options.story === true ? trace.length : shown.to;
+  const alone = yield* yieldingEmptyChunks(sceneOf(trace, tracksTo, overlaysOf(options)));
   const scene: Scene = paired ? { ...alone, info: { ...alone.info, isPaired: true }, muting: paired.muting } : alone;
   const unfitted = axisOf(trace, scene, shown, options);
   return { shown, scene, unfitted, ownLanes: sizeLanes(selectedLanes, scene, unfitted, RULER, options) };
