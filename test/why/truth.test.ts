@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../src/base/job';
 import { remedyScenarios } from '../../src/host/compare/remedy-scenarios';
 import { keptWhatIf } from '../../src/host/scenario/what-if/kept-what-if';
+import type { FaultSpec } from '../../src/kernel/api/spec';
 import { MODELS } from '../../src/models/registry';
 import type { Gesture } from '../../src/scenario/edit/gesture';
 import { parseScenario } from '../../src/scenario/parse/parse';
@@ -224,6 +225,23 @@ describe('a remedy', () => {
 test('a violation is tied to a permanent fault only if there is no other', () => {
   expect(explain(fixture('two-crashes'))).toContain('\nThe protocol recovers when tm and alice restart.\n');
   expect(explain(fixture('client-restarts'))).toContain('The violation lasts only while tm is down');
+});
+
+test.each<[FaultSpec, string]>([
+  [{ kind: 'pause', node: 'c', atUs: 1e6, forUs: 30e6 }, 'The protocol recovers when tm restarts and c resumes.'],
+  [{ kind: 'crash', node: 'c', atUs: 1e6, restartUs: 31e6 }, 'The protocol recovers when tm and c restart.'],
+  [
+    { kind: 'partition', atUs: 1e6, untilUs: 31e6, cut: { groups: [['c'], ['tm', 'a', 'b', 'alice']] } },
+    'The protocol recovers when tm restarts and the partition heals.',
+  ],
+  [
+    { kind: 'pause', node: 'alice', atUs: 19e6, forUs: 12e6 },
+    'The violation lasts only while tm is down: the protocol recovers when tm restarts.',
+  ],
+])('a temporary fault that outlasts the run is named if it ends before the recovery: %j', (fault, sentence) => {
+  const scenario = fixture('client-restarts');
+  const world = { ...scenario.world, faults: [...scenario.world.faults, fault] };
+  expect(explain({ ...scenario, world })).toContain(`\n${sentence}\n`);
 });
 
 test('work that never happens is named, in the outcome and without an earlier run', async () => {

@@ -1,5 +1,4 @@
 /** Words what happens to a violation when the permanent faults end. The outcome, the sentence and Why share it. */
-import type { FaultSpec } from '../../kernel/api/spec';
 import { asSentence, listText, nodeText, withFullStop } from '../../trace/labels/wording';
 import type { FaultEnd } from './faults-ended';
 
@@ -8,14 +7,15 @@ export function temporaryViolationText(violation: string, faultEnd: FaultEnd): s
   // The model's words for the recovery continue its text, which is then a full clause.
   const hasOwnWords = faultEnd.recovery !== undefined && faultEnd.stillViolated.length === 0;
   if (!hasOwnWords) return `${withFullStop(violation)} ${faultEndText(faultEnd)}`;
-  const { during, end } = faultWords(faultEnd.faults);
+  const { during, end } = faultWords(faultEnd);
   const lead = during === undefined ? violation : `${violation} while ${during}`;
   return `${lead}. ${asSentence(`${faultEnd.recovery} when ${end}`)}`;
 }
 
 /** Returns a full sentence that stands alone. */
-export function faultEndText({ faults, holdsAgain, stillViolated }: FaultEnd): string {
-  const { during, end } = faultWords(faults);
+export function faultEndText(faultEnd: FaultEnd): string {
+  const { holdsAgain, stillViolated } = faultEnd;
+  const { during, end } = faultWords(faultEnd);
   if (!holdsAgain) return `The violation remains even if ${end}.`;
   if (stillViolated.length > 0)
     return `This violation ends when ${end}, but that run violates ${listText(stillViolated)}.`;
@@ -24,21 +24,28 @@ export function faultEndText({ faults, holdsAgain, stillViolated }: FaultEnd): s
 }
 
 /** Example: `the partition heals`. */
-export function faultEndClause({ faults }: FaultEnd): string {
-  return faultWords(faults).end;
+export function faultEndClause(faultEnd: FaultEnd): string {
+  return faultWords(faultEnd).end;
 }
 
 /**
- * Returns the clauses for the time of the faults, and for their end. Several faults have no `during`: they were ended
- * together, so the violation may need only one of them.
+ * Returns the clauses for the time of the faults, and for their end. Several faults have no `during`: all of them end
+ * before the recovery, so the violation may need only one of them.
  */
-function faultWords(faults: readonly FaultSpec[]): { readonly during: string | undefined; readonly end: string } {
-  const crashed = [...new Set(faults.flatMap((fault) => (fault.kind === 'crash' ? [nodeText(fault.node)] : [])))];
-  const partitions = faults.filter(({ kind }) => kind === 'partition').length;
+function faultWords({ faults, laterFaults }: FaultEnd): { readonly during: string | undefined; readonly end: string } {
+  const all = [...faults, ...laterFaults];
+  const crashed = [...new Set(all.flatMap((fault) => (fault.kind === 'crash' ? [nodeText(fault.node)] : [])))];
+  const paused = [...new Set(all.flatMap((fault) => (fault.kind === 'pause' ? [nodeText(fault.node)] : [])))];
+  const partitions = all.filter(({ kind }) => kind === 'partition').length;
   const ends = [
-    ...(crashed.length === 0 ? [] : [`${listText(crashed)} ${crashed.length === 1 ? 'restarts' : 'restart'}`]),
+    ...nodesClause(crashed, 'restart'),
+    ...nodesClause(paused, 'resume'),
     ...(partitions === 0 ? [] : [partitions === 1 ? 'the partition heals' : 'the partitions heal']),
   ];
   const during = partitions === 0 ? `${crashed[0]} is down` : 'the partition lasts';
-  return { during: crashed.length + partitions === 1 ? during : undefined, end: ends.join(' and ') };
+  return { during: crashed.length + paused.length + partitions === 1 ? during : undefined, end: listText(ends) };
+}
+
+function nodesClause(nodes: readonly string[], verb: string): string[] {
+  return nodes.length === 0 ? [] : [`${listText(nodes)} ${verb}${nodes.length === 1 ? 's' : ''}`];
 }

@@ -70,9 +70,9 @@ export function lostWriteRemark({ run, judgement, violation }: Facts): Remark {
 
 function recoveryRemark(violation: JudgedViolation | undefined): Remark {
   if (violation?.faultEnd === undefined) return undefined;
-  const { faults, holdsAgain, stillViolated } = violation.faultEnd;
+  const { faults, laterFaults, holdsAgain, stillViolated } = violation.faultEnd;
   // The experiment restarts all nodes together, so it does not show which of them the recovery needs.
-  const areCrashes = faults.length > 1 && faults.every(({ kind }) => kind === 'crash');
+  const areCrashes = faults.length > 1 && [...faults, ...laterFaults].every(({ kind }) => kind === 'crash');
   const end = areCrashes ? 'all crashed nodes restart' : faultEndClause(violation.faultEnd);
   if (!holdsAgain) return violation.severity === 'failure' ? `The failure remains even if ${end}` : undefined;
   return { essential: `This ends when ${end}${stillViolated.length > 0 ? ', but another guarantee is broken' : ''}` };
