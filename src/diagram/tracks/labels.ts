@@ -5,6 +5,7 @@ import type { Frame } from '../frame/frame';
 import { eventsBetween, timeAt } from '../layout/axis';
 import { laneAt, laneHalfPx, laneX } from '../layout/lanes';
 import { laneIndexOf, nodesAt } from '../structure/lane-list';
+import { momentsOf } from '../structure/row-axis';
 import type { Scene } from '../scene/scene';
 import { TRACKS } from '../content/tracks/all';
 
@@ -17,7 +18,9 @@ export function describeTracksAt(frame: Frame, x: number, y: number): string {
   const lane = laneAt(lanes, x);
   const offset = lane < 0 ? Infinity : x - laneX(lanes, lane);
   if (Math.abs(offset) > Math.max(HIT_PX, laneHalfPx(lanes, lane))) return '';
-  const { to } = eventsBetween(axis, -Infinity, y);
+  // The end of a lane shows the state at a story's last row, not that at the end of the trace.
+  const storyTo = momentsOf(axis)?.all.at(-1)?.to ?? Infinity;
+  const to = Math.min(eventsBetween(axis, -Infinity, y).to, storyTo);
   const parts = describeTracks(scene, lane, to - 1, frame.knowledge !== undefined, { us: timeAt(axis, y), event: -1 });
   const names = nodesAt(lanes, laneIndexOf(lanes, lane)).map((node) => scene.columns.nodes[node]?.id ?? '');
   return parts.length === 0 ? '' : `${truncatedLine(listText(names), 60)}: ${parts.join('; ')}`;
