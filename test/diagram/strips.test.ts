@@ -261,6 +261,20 @@ describe('a block', () => {
     expect(laneOf(recorded(estimated), 'a').captions.at(-1)).toBe('crashed ≤ 1.5 s');
   });
 
+  test('rounds a lower bound down', () => {
+    const trace = recorded([...steps.slice(0, 4), { t: 3_995_000, node: 'b', kind: 'note', text: 'ends' }]);
+    expect(laneOf(trace, 'a').captions.at(-1)).toBe('paused ≥ 2.99 s');
+  });
+
+  test('rounds an upper bound up', () => {
+    const trace = recorded([
+      ...steps.slice(0, 5),
+      { t: 72_000_000, node: 'a', kind: 'crash', untimed: true },
+      { t: 72_501_000, node: 'a', kind: 'restart' },
+    ]);
+    expect(laneOf(trace, 'a').captions.at(-1)).toBe('crashed ≤ 1.51 s');
+  });
+
   test('has no duration in a trace without times', () => {
     expect(laneOf(recorded(steps, { timed: false }), 'a').captions).toEqual(['leader', 'paused', 'leader', 'crashed']);
   });

@@ -7,7 +7,7 @@ import type { EventDetails } from '../../trace/trace';
 import { isNodeView } from '../scene/viewpoint';
 import { originGlyphOf } from './origin-glyphs';
 import { statusAt } from '../scene/node-status';
-import { formatDuration } from '../../base/wording/duration';
+import { formatBound, formatDuration } from '../../base/wording/duration';
 import { markText } from '../../trace/labels/mark-text';
 import type { RowAxis } from '../structure/row-axis';
 import { hasTime, isTimed } from '../scene/scene';
@@ -62,7 +62,7 @@ export interface WholePeriod extends PlacedPeriod, Pick<Block, 'replaced' | 'dur
 
 /** The length of a period, or a bound of it. */
 interface Duration {
-  readonly bound: '' | '≤ ' | '≥ ';
+  readonly bound: '' | '≤' | '≥';
   readonly fromUs: number;
   readonly toUs: number;
 }
@@ -175,7 +175,7 @@ function itemsOf(range: StripRange, { kind, to, lines }: Period, duration: Durat
 }
 
 function durationText({ bound, fromUs, toUs }: Duration): string {
-  return `${bound}${formatDuration(toUs - fromUs)}`;
+  return bound === '' ? formatDuration(toUs - fromUs) : formatBound(bound, toUs - fromUs);
 }
 
 function statedDuration(scene: Scene, range: StripRange, period: Period): Duration | undefined {
@@ -198,13 +198,13 @@ function durationOf(scene: Scene, { kind, from, to, untilUs }: Period): Duration
     const events = eventsOf(node[from]!);
     const last = events.at(events.before(from) - 1);
     const isBounded = kind === 'down' && to >= 0 && last >= 0 && hasTime(scene, last);
-    return isBounded ? { bound: '≤ ', fromUs: t[last]!, toUs: t[to]! } : undefined;
+    return isBounded ? { bound: '≤', fromUs: t[last]!, toUs: t[to]! } : undefined;
   }
   if (to >= 0) return { bound: '', fromUs: t[from]!, toUs: untilUs ?? t[to]! };
   if (kind !== 'waits' && kind !== 'paused') return undefined;
   // A wait may end in a part of its track that is not loaded.
   const knownLength = kind === 'waits' ? Math.min(scene.tracks.length, length) : length;
-  return { bound: '≥ ', fromUs: t[from]!, toUs: t[knownLength - 1]! };
+  return { bound: '≥', fromUs: t[from]!, toUs: t[knownLength - 1]! };
 }
 
 function replacedBy(scene: Scene, { axis, start }: StripRange, period: Period, from: Position): readonly number[] {
