@@ -267,11 +267,8 @@ describe('a block', () => {
   });
 
   test('rounds an upper bound up', () => {
-    const trace = recorded([
-      ...steps.slice(0, 5),
-      { t: 72_000_000, node: 'a', kind: 'crash', untimed: true },
-      { t: 72_501_000, node: 'a', kind: 'restart' },
-    ]);
+    const estimated = { ...steps[5]!, untimed: true as const };
+    const trace = recorded([...steps.slice(0, 5), estimated, { t: 72_501_000, node: 'a', kind: 'restart' }]);
     expect(laneOf(trace, 'a').captions.at(-1)).toBe('crashed ≤ 1.51 s');
   });
 
