@@ -59,9 +59,17 @@ test.each([
   expect((await build(markdown)).warnings.join()).not.toContain('Obsidian');
 });
 
+test.each(['a `%%b%%`', '```\n%%a%%\n```', '    printf("5%%")'])('the code in %j has no warning', async (markdown) => {
+  expect((await build(markdown)).warnings).toEqual([]);
+});
+
 test.each([
   ['a\n\n%%\nb', /^a\.md, line 3: A %% is unpaired, so the text after it is included\./],
   ['a %% b\n\nc %% d\n\ne %% f', /^a\.md, line 1: .* ambiguous, so all text up to line 5 is omitted\./],
+  ['# a\n\t- b\n\t- c %%d%%', /^a\.md, line 3: A %%comment%% is included, because indentation/],
+  ['a\r\n\r\n    %%b\r\n    c%%', /^a\.md, line 3: A %%comment%% is included/],
+  ['a\n\nIt`s %%b%% in `c`.', /^a\.md, line 3: A %%comment%% is included/],
+  ['Об`єкт %%b%% і м`яч', /^a\.md, line 1: A %%comment%% is included/],
   ['chapter 5%% b', /^a\.md, line 1: A %% is unpaired/],
   ['a %%b\n\n# c\n\n80%% d', /^a\.md, line 1: .* It ends in line 5\.$/],
   ['a %%b%%', /^a\.md, line 1: An Obsidian comment \(%%\) is omitted\.$/],

@@ -14,9 +14,9 @@ export interface UncommentedText {
   readonly notices: readonly CommentNotice[];
 }
 
-/** Reports a comment or an unpaired delimiter. Lines are zero-based. */
+/** Reports a comment, an unpaired delimiter, or a pair in text that may be code by accident. Lines are zero-based. */
 export interface CommentNotice {
-  readonly is: 'comment' | 'ambiguous' | 'unpaired';
+  readonly is: 'comment' | 'ambiguous' | 'unpaired' | 'code';
   readonly line: number;
   readonly lastLine: number;
 }
@@ -45,6 +45,7 @@ const VERBATIM_HTML =
 const LINK_TARGET = /\]\([^\s()]*(?:\)| ")|<https?:[^\s<>]*>/g;
 const CONTAINER_MARKERS = /^(?:[ \t>]|(?:[-+*]|\d{1,9}[.)])[ \t])*/;
 const PERCENTAGE = /^\p{N}%%(?![\p{L}\p{N}])/u;
+const ENDS_WITH_LETTER = /\p{L}$/u;
 const BLANK_REST_OF_LINE = /[ \t]*$/my;
 
 /** `body` is `markdown` with blank front matter, in which `%%` is no delimiter. */
@@ -55,14 +56,14 @@ export function withoutObsidianComments(markdown: string, body = markdown): Unco
   let pairing = pairingOf(text);
   // A fence in a comment can turn a later comment into code, until the first one is removed.
   for (let pass = 0; pass < MAX_PASSES && pairing.comments.length > 0; pass++) {
-    const { lineOf } = linesOf(text);
-    for (const { start, end, innerDelimiters } of pairing.comments)
-      notices.push({ is: innerDelimiters > 0 ? 'ambiguous' : 'comment', line: lineOf(start), lastLine: lineOf(end) });
+    for (const notice of noticesOf(text, pairing)) notices.push(notice);
     text = withoutRanges(text, pairing.comments);
     pairing = pairingOf(text);
   }
   const remaining = [...pairing.unpaired, ...pairing.comments.map(({ start }) => start)];
-  for (const line of remaining.map(linesOf(text).lineOf)) notices.push({ is: 'unpaired', line, lastLine: line });
+  const { lineOf } = linesOf(text);
+  for (const line of remaining.map(lineOf)) notices.push({ is: 'unpaired', line, lastLine: line });
+  for (const line of pairsInAccidentalCode(text).map(lineOf)) notices.push({ is: 'code', line, lastLine: line });
   if (text === body) return { text: markdown, notices };
   return { text: withStartOf(markdown, body, text), notices };
 }
@@ -98,8 +99,18 @@ export function commentWarnings(file: string, notices: readonly CommentNotice[],
   return [...new Set(warnings)];
 }
 
+function noticesOf(text: string, { comments }: Pairing): CommentNotice[] {
+  const { lineOf } = linesOf(text);
+  return comments.map(({ start, end, innerDelimiters }) => ({
+    is: innerDelimiters > 0 ? 'ambiguous' : 'comment',
+    line: lineOf(start),
+    lastLine: lineOf(end),
+  }));
+}
+
 function noticeText({ is, line, lastLine }: CommentNotice, firstLine: number): string {
   if (is === 'unpaired') return `A %% is unpaired, so the text after it is included. ${ADVICE}`;
+  if (is === 'code') return 'A %%comment%% is included, because indentation or a backtick makes it code.';
   const omitted = 'An Obsidian comment (%%) is omitted.';
   const end = `line ${firstLine + lastLine + 1}`;
   if (is === 'comment') return line === lastLine ? omitted : `${omitted} It ends in ${end}.`;
@@ -184,9 +195,7 @@ function outermost(comments: readonly Comment[]): Comment[] {
 
 /** Maps the offset of each delimiter outside code and link targets to its block, in the order of the text. */
 function blocksOfDelimiters(body: string): Map<number, number> {
-  // An inline token has no position, so each delimiter gets its offset as a part of its text.
-  const numbered = body.replace(UNESCAPED_DELIMITER, (_, offset: number) => `%\uE000${offset}%`);
-  const tokens = parseMarkdown(numbered);
+  const tokens = numberedTokens(body);
   const inCode = new Set(tokens.flatMap(codeOf).flatMap(offsetsIn));
   const blockOf = new Map(tokens.flatMap(({ content }, block) => offsetsIn(content).map((offset) => [offset, block])));
   const blocks = new Map<number, number>();
@@ -194,6 +203,28 @@ function blocksOfDelimiters(body: string): Map<number, number> {
     // A link definition has no token.
     if (!inCode.has(index)) blocks.set(index, blockOf.get(index) ?? tokens.length + index);
   return blocks;
+}
+
+/** An inline token has no position, so each delimiter gets its offset as a part of its text. */
+function numberedTokens(body: string): Token[] {
+  return parseMarkdown(body.replace(UNESCAPED_DELIMITER, (_, offset: number) => `%\uE000${offset}%`));
+}
+
+/** Returns the offset of each opening delimiter that has a closing one in the same accidental code. */
+function pairsInAccidentalCode(body: string): number[] {
+  if (!body.includes(DELIMITER)) return [];
+  return numberedTokens(body)
+    .flatMap(accidentalCodeOf)
+    .map(offsetsIn)
+    .flatMap((offsets) => offsets.filter((_, k) => k % 2 === 0 && k + 1 < offsets.length));
+}
+
+/** An indented line may be meant as a list item, and a backtick inside a word as an apostrophe. */
+function accidentalCodeOf({ type, content, children }: Token): string[] {
+  if (type === 'code_block') return [content];
+  const spans = children ?? [];
+  const followsWord = (k: number): boolean => ENDS_WITH_LETTER.test(spans[k - 1]?.content ?? '');
+  return spans.filter(({ markup }, k) => markup.startsWith('`') && followsWord(k)).map((span) => span.content);
 }
 
 function codeOf({ type, tag, content, children }: Token): string[] {
