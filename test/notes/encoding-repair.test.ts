@@ -41,6 +41,11 @@ test.each(['In Latin-1, it becomes `cafÃ©`.', '```\ndonâ€™t\n```', 'x√�
   },
 );
 
+test('the code page that explains the whole text is preferred to one with a chance match', () => {
+  const text = '\u{1ED02}\u2C00 кворум';
+  expect(repairText(misread(text, 'windows-1252'))).toEqual({ text, codePage: 'Windows-1252' });
+});
+
 describe.each([
   ['Mac Roman', 'macintosh'],
   ['Windows-1252', 'windows-1252'],

@@ -78,7 +78,11 @@ function isGarbledCyrillic(text: string): boolean {
 }
 
 function causeOfDamage(text: string): CodePage | undefined {
-  return CODE_PAGES.find((page) => hasCertainMatch(text, page) && hasCertainMatch(text.replace(CODE, ' '), page));
+  const causes = CODE_PAGES.filter(
+    (page) => hasCertainMatch(text, page) && hasCertainMatch(text.replace(CODE, ' '), page),
+  );
+  // A part of one code page's mojibake can be valid in another one by chance.
+  return causes.find((page) => isAllMisread(text, page)) ?? causes[0];
 }
 
 function repairLine(line: string, page: CodePage): string {
