@@ -13,6 +13,7 @@ import { arrivalOf, messageOf } from '../../../src/scenario/edit/messages';
 import { applyEdit } from '../../../src/scenario/edit/text-edit';
 import type { TextEdit } from '../../../src/scenario/edit/text-edit';
 import type { Files } from '../../../src/scenario/parse/extend';
+import { cutsReliable } from '../../../src/scenario/reliable';
 import { judge } from '../../../src/scenario/run/expect';
 import { runScenario } from '../../../src/scenario/run/run';
 import type { Scenario } from '../../../src/scenario/scenario';
@@ -324,6 +325,8 @@ function expectRequestedChange(before: Draft, after: Draft, gesture: SeededGestu
           atUs: gesture.atUs,
           ...(gesture.untilUs === undefined ? {} : { untilUs: gesture.untilUs }),
           cut: gesture.cut,
+          // lesson-gestures.test.ts checks which cuts get `resend`.
+          ...(cutsReliable(old.world, gesture.cut) && { resend: true }),
         },
       ]);
       break;
