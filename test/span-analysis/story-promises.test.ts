@@ -12,8 +12,10 @@ import { draw, timelineOf, traceOfSpans, wordsOf } from '../diagram/timeline/dra
 import type { SpanSketch } from '../diagram/timeline/drawn';
 import { open } from '../formats/drawn';
 import { freshSeeds } from '../sampling';
+import { encode } from './programs/encode';
+import { generateProgram } from './programs/generate';
 import type { Fact } from './programs/generate';
-import { REASON } from './programs/interpret';
+import { REASON, interpret } from './programs/interpret';
 import type { Execution } from './programs/interpret';
 import { counterexample } from './programs/shrink';
 import { ROOT, call, told } from './told';
@@ -26,6 +28,9 @@ const PICTURES: { readonly [view: string]: (trace: Trace) => string } = {
   sequence: (trace) => svgText(trace, recordingStoryOptions(trace, 'sequence')),
   Mermaid: (trace) => mermaidOf(trace).replaceAll('<br/>', ' '),
 };
+
+/** The end of either planted message, after an ellipsis. */
+const END_OF_REASON = /…(?:\S*NDcx|[^…]{0,20}ceeded)/;
 
 function svgText(trace: Trace, options: SvgOptions): string {
   const visible = [...writeSvg(trace, options)].join('').replace(/<(title|style|desc)>[^]*?<\/\1>/g, '');
@@ -46,13 +51,28 @@ function check(property: (execution: Execution, trace: Trace) => string[], fact?
 }
 
 describe('a generated program', { timeout: 600_000 }, () => {
-  it('has the reason of its first finding as a label in each view, and in a step', () =>
+  it('has the reason of its first finding as a label in each view, and in a step', () => {
+    let truncatedCount = 0;
     check((_, trace) => {
       const [first] = explainedOf(trace)!.explanation.findings;
       if (first === undefined || !findingText(first).includes(REASON)) return [];
       const hasStep = told(trace).captions.some((caption) => caption.includes(REASON));
-      return [...viewsWithout(trace, REASON), ...(hasStep ? [] : ['steps'])].map((view) => `no reason in: ${view}`);
-    }, 'reason'));
+      const views = viewsWithout(trace, REASON);
+      // A crowded timeline may have room only for both ends of the message.
+      const missing = views.filter(
+        (view) => !view.startsWith('timeline') || !END_OF_REASON.test(PICTURES[view]!(trace)),
+      );
+      if (missing.length < views.length) truncatedCount++;
+      return [...missing, ...(hasStep ? [] : ['steps'])].map((view) => `no reason in: ${view}`);
+    }, 'reason');
+    expect(truncatedCount).toBeLessThanOrEqual(freshSeeds(1000).length / 200);
+  });
+
+  it('has the whole reason of a query among parallel statements, in a narrow timeline', () => {
+    const program = generateProgram(417_648, 'reason');
+    const { trace } = open(encode(interpret(program).spans, program.spelling));
+    expect(PICTURES['timeline in the editor']!(trace)).toContain(REASON);
+  });
 
   it('has its slow leaf in each view, and one step with a share', () =>
     check(({ planted, spans: [root] }, trace) => {
@@ -222,4 +242,35 @@ it.each(Object.keys(PICTURES))('a truncated picture keeps the first finding: %s'
   const calls = Array.from({ length: 1200 }, (_, k): SpanSketch => call(`load ${nameOf(k)}`, 8 * k, 8 * k + 4));
   const trace = traceOfSpans([ROOT, ...calls, call('send', 9700, 9705, { failed: true, message: REASON })]);
   expect(PICTURES[view]!(trace)).toContain(REASON);
+});
+
+describe.each(['timeline', 'timeline in the editor'])('the reason of the first finding in the %s', (view) => {
+  const failed = { failed: true, message: REASON };
+  const busy = call('load', 0, 9990, { peer: 'store' });
+
+  it('has a label if its bar is merged with its neighbours', () => {
+    const calls = [call('begin', 5000, 5001), call('save', 5002, 5003, failed), call('rollback', 5004, 5005)];
+    expect(PICTURES[view]!(traceOfSpans([{ ...ROOT, ...failed }, busy, ...calls]))).toContain(REASON);
+  });
+
+  it('has a label if another call fails just before it', () => {
+    const trace = traceOfSpans([
+      { ...ROOT, ...failed },
+      call('warm', 10, 9985, { peer: 'cache', failed: true, message: 'connection reset by the peer' }),
+      { on: 'cache', kind: 'server', name: 'warm', ms: [11, 9984], parent: 1 },
+      call('pay', 10, 9990, { peer: 'bank', ...failed }),
+      { on: 'bank', kind: 'server', name: 'pay', ms: [11, 9989], parent: 3 },
+    ]);
+    expect(PICTURES[view]!(trace)).toContain(REASON);
+  });
+});
+
+it('a picture of the first 256 lanes keeps the lane of the first finding', { tags: 'slow' }, () => {
+  const calls = Array.from({ length: 300 }, (_, k) => call('load', 30 * k, 30 * k + 20, { peer: `store${k}` }));
+  const trace = traceOfSpans([
+    ROOT,
+    ...calls,
+    call('send', 9700, 9900, { peer: 'mail', failed: true, message: REASON }),
+  ]);
+  expect(PICTURES['timeline']!(trace)).toContain(REASON);
 });

@@ -1,14 +1,16 @@
 /** Labels the bars: with name and duration inside if they fit, and otherwise next to the bar. */
 import { grouped } from '../../base/wording/count';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
+import { firstFindingSpan } from '../../trace/span-report/named-spans';
 import { durationText } from '../../trace/span-report/text';
 import type { Extent } from '../layout/occupied';
 import { failureClass, failurePriority, spanName, withoutErrorType } from './annotations';
 import type { Bracket } from './annotations';
 import { clampedXAt, keyFor } from './frame';
-import type { DrawnBar, TimelineFrame, LabelRequest } from './frame';
+import type { DrawnBar, MergedBars, TimelineFrame, LabelRequest } from './frame';
 import { BASELINE_PX, EDGE_PX, LINE_PX, drawLabel, placesAround } from './labels';
 import { PRIORITY } from './priority';
+import { barOfSpan } from './bars';
 import { BRACKET_PX } from './lane-layout';
 import { round } from '../layout/round';
 import { hasValueIn } from '../../base/structures/binary-search';
@@ -28,11 +30,18 @@ interface Group {
   readonly unnamed: { readonly drawn: DrawnBar; readonly hasDuration: boolean }[];
 }
 
-export function labelBars(frame: TimelineFrame, drawn: readonly DrawnBar[]): void {
+export function labelBars(frame: TimelineFrame, drawn: readonly DrawnBar[], merged: readonly MergedBars[]): void {
   const { bars, explanation, annotations } = frame.timeline;
   const groups: Group[] = [];
   const lastGroups = new Map<string, Group>();
   const errorCounts = new Map<string, number>();
+  const firstSpan = firstFindingSpan(explanation);
+  const mergedFirst = firstSpan === undefined ? undefined : mergedBarOf(frame, merged, firstSpan);
+  const firstError = firstSpan === undefined ? undefined : annotations.errors.get(firstSpan);
+  if (mergedFirst !== undefined && firstError !== undefined) {
+    errorCounts.set(firstError, 1);
+    requestErrorLabel(frame, mergedFirst, firstError, true);
+  }
   for (const each of [...drawn].sort((a, b) => a.left - b.left)) {
     const span = bars.span[each.bar]!;
     const inside = labelInside(frame, each);
@@ -43,12 +52,7 @@ export function labelBars(frame: TimelineFrame, drawn: readonly DrawnBar[]): voi
     const hasErrorLabel = error !== undefined && (errorCounts.get(error) ?? 0) < (isBracketed ? 1 : MAX_ERROR_LABELS);
     if (hasErrorLabel) {
       errorCounts.set(error, (errorCounts.get(error) ?? 0) + 1);
-      const prefix = inside === 'name' || isBracketed ? '' : `✕ ${frame.ruler.fit(spanName(explanation, span), 160)}: `;
-      requestFailureLabel(frame, each, {
-        prefix,
-        name: prefix === '' ? error : withoutErrorType(error),
-        isQuotation: true,
-      });
+      requestErrorLabel(frame, each, error, inside !== 'name' && !isBracketed);
     }
     if (isBracketed) continue;
     const key = `${each.box.node} ${explanation.spans.name[span]!}`;
@@ -66,6 +70,21 @@ export function labelBars(frame: TimelineFrame, drawn: readonly DrawnBar[]): voi
   const widthOf = (group: Group): number => labelledExtent(group).right - labelledExtent(group).left;
   for (const group of groups.filter(({ unnamed }) => unnamed.length > 0).sort((a, b) => widthOf(b) - widthOf(a)))
     requestNameLabel(frame, group);
+}
+
+/** Returns the bar of a span with the extent of the block that has absorbed it, if there is such a block. */
+function mergedBarOf({ timeline }: TimelineFrame, merged: readonly MergedBars[], span: number): DrawnBar | undefined {
+  const bar = barOfSpan(timeline.bars, span);
+  if (timeline.bars.span[bar] !== span) return undefined;
+  const position = timeline.rows.positionOf[bar]!;
+  const block = merged.find(({ from, to }) => from <= position && position < to);
+  return block && { ...block.extent, box: block.box, bar };
+}
+
+function requestErrorLabel(frame: TimelineFrame, drawn: DrawnBar, error: string, needsName: boolean): void {
+  const { explanation, bars } = frame.timeline;
+  const prefix = needsName ? `✕ ${frame.ruler.fit(spanName(explanation, bars.span[drawn.bar]!), 160)}: ` : '';
+  requestFailureLabel(frame, drawn, { prefix, name: needsName ? withoutErrorType(error) : error, isQuotation: true });
 }
 
 function labelledExtent({ extent, unnamed }: Group): Extent {

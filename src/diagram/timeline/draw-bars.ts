@@ -10,7 +10,7 @@ import { failureClass } from './annotations';
 import { SENDS } from './bars';
 import { addSelectedArea } from './draw-highlight';
 import { clampedXAt, drawRect, keyFor, rowAt, xAt } from './frame';
-import type { DrawnBar, Target, TimelineFrame } from './frame';
+import type { DrawnBar, MergedBars, Target, TimelineFrame } from './frame';
 import { AXIS_PX } from './lane-layout';
 import type { LaneBox } from './lane-layout';
 import { firstWhere, hasValueIn } from '../../base/structures/binary-search';
@@ -22,8 +22,13 @@ const PATH_PX = 4;
 const MAX_BARS = 4000;
 const WIDE_BAR_PX = 24;
 
-/** Returns the bars that it has drawn individually, and whether it has merged any. */
-export function drawBars(frame: TimelineFrame): { readonly drawn: readonly DrawnBar[]; readonly merged: boolean } {
+interface DrawnBars {
+  /** The bars that are drawn individually. */
+  readonly drawn: DrawnBar[];
+  readonly merged: MergedBars[];
+}
+
+export function drawBars(frame: TimelineFrame): DrawnBars {
   const { firstRow } = frame.timeline.rows;
   const rows = frame.boxes.flatMap((box) => {
     const count = firstRow[box.node + 1]! - firstRow[box.node]!;
@@ -32,14 +37,13 @@ export function drawBars(frame: TimelineFrame): { readonly drawn: readonly Drawn
     return Array.from({ length: Math.max(0, to - from) }, (_, k) => ({ box, row: from + k }));
   });
   const cellPx = Math.min(WIDE_BAR_PX, Math.max(MIN_BAR_PX, (rows.length * frame.widthPx) / MAX_BARS));
-  const drawn: DrawnBar[] = [];
-  let merged = false;
-  for (const { box, row } of rows) merged = drawRow(frame, box, row, cellPx, drawn) || merged;
-  return { drawn, merged };
+  const result: DrawnBars = { drawn: [], merged: [] };
+  for (const { box, row } of rows) drawRow(frame, box, row, cellPx, result);
+  return result;
 }
 
-/** Merges the bars that start within one cell and are narrower than it. Returns true if there are such bars. */
-function drawRow(frame: TimelineFrame, box: LaneBox, row: number, cellPx: number, drawn: DrawnBar[]): boolean {
+/** Merges the bars that start within one cell and are narrower than it. */
+function drawRow(frame: TimelineFrame, box: LaneBox, row: number, cellPx: number, { drawn, merged }: DrawnBars): void {
   const { bars, rows, failed } = frame.timeline;
   const { order, maxEnd, firstPosition } = rows;
   const index = rows.firstRow[box.node]! + row;
@@ -54,7 +58,6 @@ function drawRow(frame: TimelineFrame, box: LaneBox, row: number, cellPx: number
     drawRect(layer, keyFor(frame, target), className, extent);
   const colour = laneColour(frame.timeline.explanation.spans, box.node);
   const blocks = createBlocks(drawSingle);
-  let merged = false;
   for (let from = first, to; from < last; from = to) {
     const bar = order[from]!;
     const cellEndUs = frame.scale.timeAt(Math.max(0, xAt(frame, bars.start[bar]!)) + frame.left + cellPx);
@@ -79,10 +82,9 @@ function drawRow(frame: TimelineFrame, box: LaneBox, row: number, cellPx: number
     frame.labels.avoid(extent);
     frame.regions.push({ ...extent, target });
     if (isSingle) drawn.push({ ...extent, bar, box });
-    else merged = true;
+    else merged.push({ from, to, extent, box });
   }
   blocks.flush();
-  return merged;
 }
 
 /** Joins the adjacent cells of a row that have the same class into one rectangle. */

@@ -1,5 +1,6 @@
 /** Draws the marks of a timeline: failed calls, logs, pauses, notes, selected inner spans and the current event. */
 import { formatTime } from '../../base/wording/time';
+import { firstFindingSpan } from '../../trace/span-report/named-spans';
 import { reasonLabels } from '../../trace/span-report/reason-labels';
 import { durationText } from '../../trace/span-report/text';
 import { BADGE } from '../frame/glyphs';
@@ -40,15 +41,10 @@ export function drawCross(frame: TimelineFrame, x: number, y: number, span: numb
 
 /** Draws a cross below the caller's bar where a call failed although its server span did not. */
 export function drawFailedCalls(frame: TimelineFrame): void {
-  const { annotations, explanation, bars } = frame.timeline;
-  const { failedCalls } = annotations;
+  const { explanation, bars } = frame.timeline;
   const { end, lane } = explanation.spans;
-  const firstFrom = (k: number, us: number): number =>
-    firstWhere(k, failedCalls.length, (n) => end[failedCalls[n]!]! >= us);
-  for (let k = firstFrom(0, frame.fromUs); k < failedCalls.length && end[failedCalls[k]!]! <= frame.toUs;) {
-    const span = failedCalls[k]!;
+  for (const span of visibleFailedCalls(frame)) {
     const x = xAt(frame, end[span]!);
-    k = firstFrom(k + 1, frame.scale.timeAt(x + frame.left + CROSS_PX));
     const row = rowAt(frame, lane[span]!, bars.localOf[span]!);
     if (row === undefined) continue;
     const y = row.bottom + 11;
@@ -64,6 +60,24 @@ export function drawFailedCalls(frame: TimelineFrame): void {
       ],
     });
   }
+}
+
+/** Returns the failed calls in the window whose crosses do not overlap, and always that of the first finding. */
+function visibleFailedCalls(frame: TimelineFrame): Set<number> {
+  const { annotations, explanation } = frame.timeline;
+  const { failedCalls } = annotations;
+  const { end } = explanation.spans;
+  const firstFrom = (k: number, us: number): number =>
+    firstWhere(k, failedCalls.length, (n) => end[failedCalls[n]!]! >= us);
+  const visible = new Set<number>();
+  for (let k = firstFrom(0, frame.fromUs); k < failedCalls.length && end[failedCalls[k]!]! <= frame.toUs;) {
+    const span = failedCalls[k]!;
+    visible.add(span);
+    k = firstFrom(k + 1, frame.scale.timeAt(xAt(frame, end[span]!) + frame.left + CROSS_PX));
+  }
+  const first = firstFindingSpan(explanation) ?? -1;
+  if (end[first]! >= frame.fromUs && end[first]! <= frame.toUs && failedCalls.includes(first)) visible.add(first);
+  return visible;
 }
 
 function failedCallLabel(

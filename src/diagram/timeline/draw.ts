@@ -52,11 +52,11 @@ export function drawTimeline(
   drawNotes(frame);
   drawInnerSelection(frame);
   drawSpanHighlight(frame);
-  labelBars(frame, drawn);
+  labelBars(frame, drawn, merged);
   frame.labels.draw(frame);
   drawCursor(frame);
   for (const layer of Object.values(layers)) layer.end();
-  return { frame, crowded: merged || !hasAllArrows || !hasAllLogs };
+  return { frame, crowded: merged.length > 0 || !hasAllArrows || !hasAllLogs };
 }
 
 export function highlightOf(timeline: Timeline, selection: SpanSelection): Highlight {

@@ -84,6 +84,15 @@ export interface DrawnBar extends Extent {
   readonly box: LaneBox;
 }
 
+/** Consecutive bars of a row that are drawn as one block. */
+export interface MergedBars {
+  /** The range of their positions in the order of the rows, without `to`. */
+  readonly from: number;
+  readonly to: number;
+  readonly extent: Extent;
+  readonly box: LaneBox;
+}
+
 export interface LabelRequest {
   readonly priority: number;
   readonly className: string;

@@ -60,13 +60,15 @@ function place(frame: TimelineFrame, request: LabelRequest): void {
   if (best !== undefined) drawLabel(frame, className, best.text, best.extent, target);
 }
 
-/** Returns the nearest free place above or below the requested ones. */
+/** Returns the nearest free place above or below the requested ones, which are first shifted into the window. */
 function displacedPlacement(frame: TimelineFrame, request: LabelRequest, text: string): Placement | undefined {
+  const insideWindow = (x: number, widthPx: number): number =>
+    Math.max(1, Math.min(x, frame.widthPx - widthPx - EDGE_PX));
   for (let offsetPx = DISPLACEMENT_STEP_PX; offsetPx <= MAX_DISPLACEMENT_PX; offsetPx += DISPLACEMENT_STEP_PX) {
     const places = (widthPx: number): Point[] =>
       request.places(widthPx).flatMap(([x, y]): Point[] => [
-        [x, y + offsetPx],
-        [x, y - offsetPx],
+        [insideWindow(x, widthPx), y + offsetPx],
+        [insideWindow(x, widthPx), y - offsetPx],
       ]);
     const found = bestPlacement(frame, { ...request, places }, text);
     if (found !== undefined) return found;

@@ -1,6 +1,8 @@
 /** The vertical layout of a timeline: the height of each lane and of its rows, fitted to the window if possible. */
 import type { LaneOrder } from '../structure/lane-list';
 import { firstWhere } from '../../base/structures/binary-search';
+import { firstFindingSpan } from '../../trace/span-report/named-spans';
+import { barOfSpan } from './bars';
 import type { Timeline } from './timeline';
 
 /** Height of the time axis above the lanes. */
@@ -43,18 +45,23 @@ export interface LaneLayout {
   boxOf(node: number): LaneBox | undefined;
 }
 
-/** Spreads the lanes over a window of `windowPx`, by adding at most `maxSparePx` to each. */
+/**
+ * Spreads the lanes over a window of `windowPx`, by adding at most `maxSparePx` to each. A picture that is truncated
+ * passes its `maxLanes`, so that the lane of the first finding is among them.
+ */
 export function layOutLanes(
   timeline: Timeline,
   order: LaneOrder | undefined,
   windowPx: number,
   zoom = 1,
   maxSparePx = MAX_SPARE_PX,
+  maxLanes = Infinity,
 ): LaneLayout {
   const { firstRow } = timeline.rows;
   const visible = Array.from({ length: order?.count ?? firstRow.length - 1 }, (_, k) => order?.nodesAt(k)[0] ?? k);
   const { duplicateLanes } = timeline.explanation;
-  const nodes = visible.filter((node) => timeline.focusLanes?.has(node) ?? !duplicateLanes.includes(node));
+  const shown = visible.filter((node) => timeline.focusLanes?.has(node) ?? !duplicateLanes.includes(node));
+  const nodes = withFirstFindingWithin(timeline, shown, maxLanes);
   const levels = bracketLevels(timeline);
   const rowCount = (node: number): number => Math.max(1, firstRow[node + 1]! - firstRow[node]!);
   const belowPx = (node: number): number => Math.max(BELOW_PX, (levels.get(node) ?? 0) * BRACKET_PX + 2);
@@ -81,6 +88,14 @@ export function layOutLanes(
   const { focusLanes } = timeline;
   const laneCount = focusLanes === undefined ? firstRow.length - 1 - duplicateLanes.length : focusLanes.size;
   return { boxes, heightPx: top, hidden: laneCount - nodes.length, boxOf: (node) => byNode.get(node) };
+}
+
+function withFirstFindingWithin({ explanation, bars }: Timeline, nodes: number[], maxLanes: number): number[] {
+  const span = firstFindingSpan(explanation);
+  if (span === undefined) return nodes;
+  const lane = bars.lane[barOfSpan(bars, span)] ?? explanation.spans.lane[span]!;
+  const index = nodes.indexOf(lane);
+  return index < maxLanes ? nodes : nodes.toSpliced(index, 1).toSpliced(maxLanes - 1, 0, lane);
 }
 
 /** Returns the lanes that intersect a vertical range. */

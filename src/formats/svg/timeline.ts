@@ -45,7 +45,8 @@ const MEASURED_PX = FONT_PX * 1.05;
 export function* writeTimelineSvg(trace: Trace, timeline: Timeline, options: SvgOptions): Generator<string, SvgRows> {
   const { nodes } = trace.header;
   const order = lanesOfPart(trace, options, nodes.length);
-  const lanes = layOutLanes(timeline, order, Math.max(4, order?.count ?? nodes.length) * LANE_PX + 300, 1, LANE_PX / 3);
+  const windowPx = Math.max(4, order?.count ?? nodes.length) * LANE_PX + 300;
+  const lanes = layOutLanes(timeline, order, windowPx, 1, LANE_PX / 3, MAX_SVG_NODES);
   const boxes = lanes.boxes.slice(0, MAX_SVG_NODES);
   const namesPx = Math.max(0, ...boxes.map(({ node }) => textWidthPx(displayName(nodes[node]), NAME_PX)));
   const headsPx = Math.round(Math.min(MAX_HEADS_PX, Math.max(60, namesPx) + LEFT_PX + 6));

@@ -77,7 +77,8 @@ function* timelinePictures(
 ): Generator<void, SpanPictures> {
   const { nodes } = trace.header;
   const { explanation } = timeline;
-  const lanes = layOutLanes(timeline, lanesOfPart(trace, {}, nodes.length), nodes.length * LANE_PX, 1, LANE_PX / 3);
+  const order = lanesOfPart(trace, {}, nodes.length);
+  const lanes = layOutLanes(timeline, order, nodes.length * LANE_PX, 1, LANE_PX / 3, MAX_SVG_NODES);
   const boxes = lanes.boxes.slice(0, MAX_SVG_NODES);
   const namesPx = Math.max(
     0,
