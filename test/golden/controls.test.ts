@@ -194,6 +194,6 @@ function possibleResults({ isViolated, hasFailure, hasOpenOperation }: Facts, is
   if (isTradeOff) return [hasFailure ? 'price harm' : isViolated ? 'price' : 'unprotected'];
   const grades = isViolated ? ['violation'] : ['unprotected', 'protected'];
   if (!hasFailure) return grades;
-  const striped = grades.map((grade) => `${grade} harm`);
-  return hasOpenOperation ? striped : [...striped, isViolated ? 'violation' : 'protected'];
+  const withHarm = grades.map((grade) => `${grade} harm`);
+  return hasOpenOperation ? withHarm : [...withHarm, isViolated ? 'violation' : 'protected'];
 }
