@@ -48,7 +48,7 @@ export const SHOTS = [
   { name: 'summary', size: [1100, 1100], play: showSummary },
   { name: 'signs', size: [1280, 720], play: showLegend },
   { name: 'topic-hover', size: [900, 560], play: showHover },
-  { name: 'passage', size: [1060, 860], play: showPassage },
+  { name: 'passage', size: [1060, 890], play: showPassage },
   { name: 'trace', size: [1280, 740], play: showTrace },
   { name: 'failover', size: [1280, 860], play: showFailover },
   // These shots write files, so they come last.
