@@ -376,6 +376,24 @@ describe('insertion', { tags: 'slow' }, () => {
     expect(withoutIds()).toBe(NOTES.replace(PASSAGE, PASSAGE + added + later));
   });
 
+  test('a cancelled insertion of a what-if names the variant that it has kept', async () => {
+    await openLesson({
+      ...IGNORING,
+      'ddia.md': NOTES,
+      'private/mine.scenario.yaml': 'faultline: 1\nextend: reply-lost\n',
+    });
+    await settled(window.execute('vscode.open', uriOf('private/mine.scenario.yaml')));
+    const own = window.tabsOf(uriOf('private/mine.scenario.yaml'))[0]!.panel!.page!;
+    await settled(own.send({ type: 'experiment', run: own.run, experiment: { params: { retries: 0 } } }));
+    window.confirms = false;
+    await run('insertRun');
+    const variant = namesWith('.scenario.yaml').find((name) => name !== 'private/mine.scenario.yaml');
+    expect([textOf('ddia.md'), window.notices.at(-1)]).toEqual([
+      NOTES,
+      `The diagram was not inserted. The what-if is kept as ${variant}.`,
+    ]);
+  });
+
   test('a what-if follows its lesson with its own result, and stays in the view', async () => {
     await openLesson({ 'ddia.md': NOTES });
     await run('insertRun');

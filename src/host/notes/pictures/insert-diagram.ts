@@ -16,6 +16,7 @@ import type { ListedFile } from '../../listed-file';
 import { SCENARIO_EDITOR, openSource } from '../../open';
 import type { Changes } from '../../scenario/changes/changes';
 import { pickScenario } from '../../scenario/commands/pick-scenario';
+import { isSameUri } from '../../uris';
 import type { View } from '../../view/views';
 import { isUnsaved } from '../editing/note-destination';
 import { scenariosForLine } from '../study/line-scenarios';
@@ -144,9 +145,9 @@ async function insert(host: Host, source: RunSource, start: Start): Promise<Uri 
   if (confirmed === undefined) return undefined;
   const { document, line, selected } = confirmed;
   const picture = await source.load(document);
-  const inserted =
-    picture && (await insertPicture(host, { ...picture, ...optionsAt(confirmed), document, line }, selected));
-  if (inserted === undefined) return undefined;
+  if (picture === undefined) return undefined;
+  const inserted = await insertPicture(host, { ...picture, ...optionsAt(confirmed), document, line }, selected);
+  if (inserted === undefined) return reportKeptVariant(source, picture.run.uri);
   await rememberTarget(host, source.source, document.uri);
   await reveal(document, inserted.range, host.views.active()?.panel.viewColumn);
   return inserted.picture;
@@ -164,6 +165,15 @@ export async function reveal(
   const lines = new Range(range.start.line, 0, range.end.line, 0);
   for (const editor of window.visibleTextEditors)
     if (editor.document === document) editor.revealRange(lines, TextEditorRevealType.InCenterIfOutsideViewport);
+}
+
+/** The questions of an insertion depend on the file of its run, so a what-if is kept before the user can cancel them. */
+function reportKeptVariant(source: RunSource, run: Uri): undefined {
+  if (!isSameUri(source.uri, run))
+    void window.showInformationMessage(
+      `The diagram was not inserted. The what-if is kept as ${workspace.asRelativePath(run)}.`,
+    );
+  return undefined;
 }
 
 function reportFailure(error: unknown): undefined {
