@@ -23,6 +23,7 @@ import type { Environment } from './environment';
 import { formerPagesOf, publishedFilesOf } from './former-pages';
 import { illustrate } from './illustration/illustrate';
 import { addMarkdown } from './markdown/markdown-pages';
+import { missingNotesWarnings, notesFileDisclosures } from './markdown/missing-notes-warnings';
 import { paragraphHtml } from './html/html';
 import { bylinesOf, playerNotes } from './html/note-html';
 import { createPageList, pageNameOf } from './page-list';
@@ -53,7 +54,9 @@ export interface BuiltDeck {
   readonly errors: readonly string[];
   /** The files without a page, the broken or excess diagrams and the remarks without an event, with the reasons. */
   readonly omissions: readonly string[];
-  /** The `omissions`, what pages omit, and which data of a recording the file contains. */
+  /** The warnings about included text that its author may believe hidden or deleted. No report may truncate them. */
+  readonly disclosures: readonly string[];
+  /** The `disclosures`, the `omissions`, what pages omit, and which data of a recording the file contains. */
   readonly warnings: readonly string[];
   /** The address of each page's run, by the page's id. The deck omits it, so that an export reveals no path. */
   readonly sources: ReadonlyMap<string, string>;
@@ -107,7 +110,8 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
   const answers = await addAnswers(list, built, entries, addEntry);
   omissions.push(...(answers?.omissions ?? []).filter((each) => !excess.includes(each)));
   omissions.push(...list.omittedDiagrams, ...list.detachedRemarks);
-  omissions.unshift(...list.missingNotes);
+  omissions.unshift(...missingNotesWarnings(list));
+  const disclosures = [...list.disclosures, ...(await notesFileDisclosures(list))];
   if (isDocument || added.diagrams.length > 0)
     warnings.push(...(await omittedVariants(sourcesOf(list, false), sourcesOf(list, true), environment)));
   warnings.push(...(await documentNotesWarnings(files, environment)));
@@ -144,7 +148,8 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
     deck: deckInEdition(deck, editionOf(environment.edition)),
     errors,
     omissions,
-    warnings: [...omissions, ...warnings],
+    disclosures,
+    warnings: [...disclosures, ...omissions, ...warnings],
     sources: list.sources,
     insertedPages: list.insertedPages,
     hasSkippedDiagrams: added.hasSkipped,

@@ -33,18 +33,30 @@ interface TextLink {
   readonly warning: string;
 }
 
+/** A public note on an inserted picture that has no identical remark in the document. */
+export interface MissingNote {
+  /** The address of the document. */
+  readonly file: string;
+  /** The workspace key of the picture's run. */
+  readonly run: string;
+  readonly author: string | undefined;
+  /** An `unchecked` note may be outside the part of a recording that the picture shows. */
+  readonly is: 'missing' | 'unchecked' | 'edited';
+}
+
 export interface PageList {
   readonly environment: Environment;
   readonly pages: Page[];
   /** The failures, each with the title of its page. */
   readonly errors: readonly string[];
   readonly warnings: string[];
+  /** The warnings about included text that its author may believe hidden. */
+  readonly disclosures: string[];
   /** The diagrams of Markdown files that cannot be shown, each with its location and the cause. */
   readonly omittedDiagrams: string[];
   /** The remarks that have lost their event. The two diagrams of a run report the same ones. */
   readonly detachedRemarks: Set<string>;
-  /** For each document, the sentence that counts the public notes that its inserted pictures lack. */
-  readonly missingNotes: string[];
+  readonly missingNotes: MissingNote[];
   /** The ids of the pages that show an inserted picture, and so no notes file. */
   readonly insertedPages: Set<string>;
   readonly textLinks: TextLink[];
@@ -85,6 +97,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     pages,
     errors,
     warnings,
+    disclosures: [],
     omittedDiagrams: [],
     detachedRemarks: new Set(),
     missingNotes: [],

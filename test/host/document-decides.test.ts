@@ -126,6 +126,37 @@ test('after a week of three members, each output has exactly the remarks of the 
   expect(window.alerts[0]).not.toContain('Notes by');
 });
 
+test.each([
+  ['deleted', /.*draft-Anna\n.*\n/],
+  ['edited', 'draft-'],
+])('the export of a folder warns that it has the note of a remark that was %s', async (_, removed) => {
+  openWindow();
+  await writeNote('reply-lost', 'Anna', 3, 'draft-Anna');
+  await insert();
+  await edit('Networks', 'Network faults');
+  const exportFolder = () => run('exportPlayer', { uri: Uri.file(FOLDER), target: uriOf('page.html') });
+  await exportFolder();
+  await edit(removed, '');
+  await exported();
+  const warning = 'The export can include notes that are deleted, edited or missing in ddia.md';
+  expect(window.alerts.splice(0).join()).not.toContain(warning);
+  await exportFolder();
+  expect(JSON.stringify(readExport().deck)).toContain('draft-Anna');
+  expect(window.alerts).toEqual([expect.stringContaining(warning)]);
+});
+
+test('the warning about an unpaired %% is in Present, and other warnings do not displace it', async () => {
+  const brokenLinks = [1, 2, 3, 4].map((k) => `[Run](missing-${k}.scenario.yaml)\n\n`).join('');
+  openWindow({ 'ddia.md': `# Notes\n\n${brokenLinks}Public %% draft\n` });
+  for (const uri of [uriOf('ddia.md'), Uri.file(FOLDER)]) {
+    await run('present', uri);
+    await run('exportPlayer', { uri, target: uriOf('page.html') });
+  }
+  expect(window.alerts.map((alert) => alert.split('ddia.md, line 11: A %% is unpaired').length - 1)).toEqual([
+    1, 1, 1, 1,
+  ]);
+});
+
 describe('Refresh', () => {
   test('shows no list for an edited remark, and replaces only the unedited remark of a changed note', async () => {
     openWindow();

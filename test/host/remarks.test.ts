@@ -328,6 +328,25 @@ describe('letters', () => {
   });
 });
 
+test.each([
+  ['Kept %% lost\n\nlost %% lost', 'Kept', 'is truncated at a %% that has no pair in its paragraph'],
+  ['Kept\n\n%% lost', 'Kept', 'is truncated at a %% that starts a line and is not closed'],
+  ['Kept %%lost%%', 'Kept', 'omits an Obsidian comment'],
+  ['Kept %% kept', 'Kept %% kept', 'includes an unpaired %%'],
+])('an insertion and Refresh report the effect of the delimiters in the note %j', async (text, remark, warning) => {
+  openWindow();
+  await insertLesson([request, text]);
+  await openLesson();
+  for (const event of [loss, 3]) await run('addNote', { event, text });
+  window.pickItems = (items) => items;
+  await refresh();
+  expect(rendered()).toEqual(['A', 'B', 'C'].map((letter) => `${letter} · Anna: ${remark}`));
+  expect(window.alerts).toEqual([
+    expect.stringMatching(`^The remark by Anna \\(step .*\\) ${warning}`),
+    expect.stringContaining(`, like 1 other remark, ${warning}`),
+  ]);
+});
+
 test('the public notes of other members are offered, but not preselected', async () => {
   const link = `faultline:${REPLY_LOST.path}`;
   openWindow({
@@ -451,6 +470,19 @@ describe('a recording', () => {
       expect.stringContaining('redis1 last logged.'),
       '18:48:34.138 redis3 became the master in epoch 1.',
     ]);
+  });
+
+  test('of a subtree has no all-clear for the notes that it lacks', async () => {
+    openWindow({ 'a.json': zipkin('b') });
+    await openRecording('a.json', { ...TREE, focusSpan: 2 });
+    await insertRecording();
+    await run('addNote', { event: 5, text: 'Later' });
+    await run('present', uriOf('incident.md'));
+    expect(window.alerts.splice(0)).toEqual([expect.stringContaining('incident.md may lack up to 1 public note')]);
+    window.pickItems = (items) => items;
+    await refresh('incident.md');
+    await run('present', uriOf('incident.md'));
+    expect([rendered('incident.md'), window.alerts.join().includes('lack')]).toEqual([['A · Anna: Later'], false]);
   });
 
   test('keeps its trace and its subtree, and stays if they are missing', async () => {

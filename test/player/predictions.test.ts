@@ -12,6 +12,11 @@ import { memoryEnvironment } from './environment';
 const FILES = {
   'late.mmd': readFileSync(new URL('../fixtures/executions/late.mmd', import.meta.url), 'utf8'),
   'story.mmd': readFileSync(new URL('../../media/starters/story.mmd', import.meta.url), 'utf8'),
+  'paused.mmd': `sequenceDiagram
+alice->>shop: Charge
+Note over shop: paused for 2 s
+shop->>alice: Reply
+`,
   'own.scenario.yaml': `faultline: 1
 model: request-reply
 workload: [{ at: 0ms, client: alice, op: charge }]
@@ -36,6 +41,14 @@ test.each([
 ])('%s is asked at the step before its line', async (event, caption) => {
   const { open, run, warnings } = await agendaOn(event, 'late.mmd');
   expect([warnings, open.captionOf(open.stepOfQuestion(run.questions[0]!) + 1)]).toEqual([[], caption]);
+});
+
+test('a number that the gutter gives to another line gets a warning', async () => {
+  const warningsOn = async (event: string) => (await agendaOn(event, 'paused.mmd')).warnings;
+  expect(await warningsOn('#3')).toEqual([
+    expect.stringContaining('line 3: The prediction from #3 stops before the event that the diagram numbers #5,'),
+  ]);
+  expect([await warningsOn('#1'), await warningsOn('send:2')]).toEqual([[], []]);
 });
 
 test('a selector chooses the event of a scenario', async () => {

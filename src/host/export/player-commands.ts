@@ -47,7 +47,7 @@ async function openPlayer(host: Host, input: DeckInput): Promise<boolean> {
   takeNotes(host, panel, built, () => publicationOf(host, input));
   panel.webview.html = built.html;
   const remarks = [...built.errors, ...built.omissions];
-  const warning = remarksText(remarks, publication.warnings());
+  const warning = remarksText(remarks, [...built.disclosures, ...publication.warnings()]);
   if (warning !== '') void window.showWarningMessage(warning);
   offerDiagrams(host, built, input, async (illustrated) => (await openPlayer(host, illustrated)) && panel.dispose());
   return true;
@@ -113,7 +113,8 @@ export async function writePlayer(
     target,
     `Exported ${nameOf(target)}: ${countText(built.deck.pages.length, 'page')}.`,
     publication,
-    remarks,
+    remarks.filter((remark) => !built.disclosures.includes(remark)),
+    built.disclosures,
   );
   offerDiagrams(host, built, input, async (illustrated) =>
     writePlayer(host, illustrated, await publicationOf(host, input), target),
@@ -121,8 +122,14 @@ export async function writePlayer(
   return true;
 }
 
-export function reportExport(target: Uri, summary: string, publication: Publication, remarks: readonly string[]): void {
-  const warning = remarksText(remarks, publication.warnings());
+export function reportExport(
+  target: Uri,
+  summary: string,
+  publication: Publication,
+  remarks: readonly string[],
+  disclosures: readonly string[] = [],
+): void {
+  const warning = remarksText(remarks, [...disclosures, ...publication.warnings()]);
   const parts = [summary, warning, remarksText([], publication.contents())];
   void offerToOpen(target, parts.filter((part) => part !== '').join(' '), warning !== '');
 }

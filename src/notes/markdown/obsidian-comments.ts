@@ -18,6 +18,13 @@ export interface CommentNotice {
 }
 
 const ADVICE = String.raw`To hide several paragraphs, put each %% on its own line. For a literal one, write \%%.`;
+const REMARK_NOTICES: Record<CommentNotice['is'], string> = {
+  ambiguous: `is truncated at a %% that has no pair in its paragraph. ${ADVICE}`,
+  unclosed: `is truncated at a %% that starts a line and is not closed. ${ADVICE}`,
+  unpaired: `includes an unpaired %% and the text after it. ${ADVICE}`,
+  code: 'includes a %%comment%%, because indentation or a backtick makes it code.',
+  comment: 'omits an Obsidian comment (%%).',
+};
 
 /** `body` is `markdown` with blank front matter, in which `%%` is no delimiter. */
 export function withoutObsidianComments(markdown: string, body = markdown): UncommentedText {
@@ -70,12 +77,24 @@ export function checkComments(file: string, notices: readonly CommentNotice[], f
   if (ambiguous !== undefined) throw new AmbiguousCommentError(commentWarnings(file, [ambiguous], firstLine)[0]);
 }
 
+/** Whether an export includes text that may be meant as a comment. */
+export function isDisclosure({ is }: CommentNotice): boolean {
+  return is === 'unpaired' || is === 'code';
+}
+
 /** `firstLine` is the zero-based line of the file at which the uncommented text starts. */
 export function commentWarnings(file: string, notices: readonly CommentNotice[], firstLine = 0): string[] {
   const warnings = notices
     .toSorted((a, b) => a.line - b.line)
     .map((each) => `${file}, line ${firstLine + each.line + 1}: ${noticeText(each, firstLine)}`);
   return [...new Set(warnings)];
+}
+
+/** Returns what a remark loses or discloses at the `%%` of its note, as predicates of “The remark”. */
+export function remarkNotices(note: string): string[] {
+  const { notices } = withoutObsidianComments(note);
+  const kinds = Object.keys(REMARK_NOTICES) as CommentNotice['is'][];
+  return kinds.filter((kind) => notices.some(({ is }) => is === kind)).map((kind) => REMARK_NOTICES[kind]);
 }
 
 function notice(is: CommentNotice['is'], line: number, lastLine = line): CommentNotice {

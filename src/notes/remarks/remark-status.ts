@@ -43,7 +43,7 @@ export function remarkStatuses(remarks: readonly Remark[], inserted: readonly Pi
   }
 }
 
-/** *Refresh* offers such a note, and an export counts it. */
+/** *Refresh* offers such a note. */
 export function isNewOrChanged({ isPresent, isEdited }: RemarkStatus): boolean {
   return !isPresent && !isEdited;
 }

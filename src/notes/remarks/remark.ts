@@ -1,8 +1,11 @@
 /** A note that is about to be inserted, and its Markdown. */
+import { addTo } from '../../base/structures/collections';
+import { countText } from '../../base/wording/count';
 import { truncatedLine } from '../../base/wording/text';
 import { quoteOf, remarkBody } from '../markdown/inserted-quotes';
 import { parseMarkdown } from '../markdown/markdown';
 import { literalText } from '../markdown/markdown-text';
+import { remarkNotices } from '../markdown/obsidian-comments';
 import type { ReaderNote } from '../user/notes-file';
 import { UNSIGNED, contentOfNote } from './inserted-remarks';
 import { authorKeyOf, formatComment } from './remark-comment';
@@ -39,6 +42,22 @@ export function remarkQuote(
     literalText(letter === undefined ? described : `${letter} · ${name}`),
     `${withoutRepeatedBlankLines(remarkBody(text))}\n${comment}`,
   );
+}
+
+/** Returns one warning for each effect of `%%`. An export cannot warn later, because a remark has no delimiters. */
+export function delimiterWarnings(remarks: readonly Pick<Remark, 'author' | 'text' | 'location'>[]): string[] {
+  const subjects = new Map<string, string[]>();
+  for (const { author, text, location } of remarks)
+    for (const notice of remarkNotices(text))
+      addTo(
+        subjects,
+        notice,
+        `${author === undefined ? 'The unsigned remark' : `The remark by ${author}`} (${location})`,
+      );
+  return Array.from(subjects, ([notice, [first, ...others]]) => {
+    const more = others.length === 0 ? '' : `, like ${countText(others.length, 'other remark')},`;
+    return `${first!}${more} ${notice}`;
+  });
 }
 
 /** An omitted comment leaves its line breaks. The result has the same blocks, and therefore the same fingerprint. */

@@ -39,7 +39,7 @@ import { questionProblems } from './written-questions';
 import type { WrittenPrediction } from './written-questions';
 import { linkedRun } from '../workspace/moved-link';
 import { firstExecution } from '../run/executions';
-import { predictedEvent } from './predicted-event';
+import { numberingWarning, predictedEvent } from './predicted-event';
 import { linkedEvent } from './linked-event';
 import { remarksIn } from '../../notes/remarks/inserted-remarks';
 import { parseDiagramView } from '../../base/diagram-view';
@@ -82,11 +82,9 @@ export async function addMarkdown(
 ): Promise<string> {
   const { environment } = list;
   const fileName = environment.nameOf(file);
-  const { markdown, leaves, sections, pictures, outside, problems, linesOf, includesLine } = await readMarkdown(
-    environment,
-    file,
-    chapter,
-  );
+  const source = await readMarkdown(environment, file, chapter);
+  const { markdown, leaves, sections, pictures, outside, problems, linesOf, includesLine } = source;
+  list.disclosures.push(...source.disclosures);
   const remarks = remarksIn(markdown).filter(({ line }) => includesLine(line));
   if (remarks.length > 0) await environment.onRemarks?.(file, remarks);
   const anchors = new Set(leaves.flatMap(({ block }) => (block.kind === 'heading' ? [block.anchor] : [])));
@@ -391,12 +389,14 @@ function questionsOf(
   const broken: Block[] = [];
   for (const prediction of predictions) {
     const found = predictedEvent(prediction.event, trace);
+    const location = locationOf(document, prediction.question);
     if (found.ok) {
       asked.set(prediction, questionOf(document, prediction, found.event));
+      const warning = numberingWarning(prediction.event, trace);
+      if (warning !== undefined) document.list.warnings.push(`${location}: ${warning}`);
       continue;
     }
     broken.push(prediction.question);
-    const location = locationOf(document, prediction.question);
     document.list.warnings.push(`${location}: The prediction from ${prediction.event} is not asked: ${found.message}`);
   }
   return { asked, broken };

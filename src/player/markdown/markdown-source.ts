@@ -3,7 +3,12 @@ import { grouped } from '../../base/wording/count';
 import { damageNotice, repairText } from '../../notes/encoding/repair';
 import { containsLine, notesChapters, partsOfChapter } from '../../notes/matching/notes-chapters';
 import { withBlankFrontMatter } from '../../notes/matching/study-blocks';
-import { checkComments, commentWarnings, withoutObsidianComments } from '../../notes/markdown/obsidian-comments';
+import {
+  checkComments,
+  commentWarnings,
+  isDisclosure,
+  withoutObsidianComments,
+} from '../../notes/markdown/obsidian-comments';
 import { MAX_PAGE_CHARS, readDocument } from '../../notes/markdown/pages';
 import type { LineRange } from '../../notes/markdown/pages';
 import type { Block } from '../../rpc/messages';
@@ -18,6 +23,8 @@ import { loadPictures } from './pictures';
 export interface MarkdownSource extends Awaited<ReturnType<typeof loadPictures>> {
   /** The text without Obsidian comments. */
   readonly markdown: string;
+  /** The warnings about included text that may be meant as a comment. */
+  readonly disclosures: readonly string[];
   readonly leaves: readonly Leaf[];
   readonly sections: readonly Section[];
   /** Whether a zero-based line is in the selected chapter or its footnotes. `markdown` is always the whole file. */
@@ -46,20 +53,17 @@ export async function readMarkdown(environment: Environment, file: string, chapt
   const leaves = includedLeaves(leavesOf(blocks), { linesOf, includesLine });
   const loaded = await loadPictures(environment, file, leaves);
   const sections = outlineOf(leaves, loaded.pictures);
-  const problems = [
-    ...loaded.problems,
-    ...commentWarnings(
-      environment.nameOf(file),
-      notices.filter(({ line }) => includesLine(line)),
-    ),
-  ];
+  const included = notices.filter(({ line }) => includesLine(line));
+  const disclosures = commentWarnings(environment.nameOf(file), included.filter(isDisclosure));
+  const omitted = included.filter((notice) => !isDisclosure(notice));
+  const problems = [...loaded.problems, ...commentWarnings(environment.nameOf(file), omitted)];
   const encodingWarning = environment.encodingWarningOf?.(file);
   if (encodingWarning !== undefined) problems.push(encodingWarning);
   if (codePage !== undefined) {
     if (environment.onDamage === undefined) problems.push(damageNotice(environment.nameOf(file), codePage));
     else environment.onDamage(file, codePage);
   }
-  return { ...loaded, problems, markdown, leaves, sections, linesOf, includesLine };
+  return { ...loaded, problems, disclosures, markdown, leaves, sections, linesOf, includesLine };
 }
 
 function bodyOf(markdown: string): string {

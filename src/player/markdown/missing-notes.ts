@@ -1,10 +1,11 @@
-/** Counts the public notes that *Refresh* would offer for the inserted pictures of a document. It reads no trace. */
-import { countText } from '../../base/wording/count';
+/** Finds the public notes that the inserted pictures of a document lack. It reads no trace. */
 import { remarkBody } from '../../notes/markdown/inserted-quotes';
 import { insertionsIn } from '../../notes/remarks/inserted-remarks';
+import type { LinkedPicture } from '../../notes/remarks/inserted-remarks';
 import { placesOf, remarksOnRun } from '../../notes/remarks/places';
+import type { Place } from '../../notes/remarks/places';
 import type { Remark } from '../../notes/remarks/remark';
-import { isNewOrChanged, remarkStatuses } from '../../notes/remarks/remark-status';
+import { remarkStatuses } from '../../notes/remarks/remark-status';
 import { withoutCopies } from '../../notes/user/identical-notes';
 import type { PictureMarker } from '../../notes/user/inserted-picture';
 import type { ReaderNote } from '../../notes/user/notes-file';
@@ -19,6 +20,14 @@ import type { MarkdownSource } from './markdown-source';
 interface InsertedPicture {
   readonly address: string;
   readonly marker: PictureMarker;
+}
+
+interface InsertedRun {
+  readonly id: string;
+  readonly links: readonly LinkedPicture[];
+  readonly picture: InsertedPicture;
+  /** Set for a subtree, a branch or a selection of files. Only the trace tells whether a note is in such a part. */
+  readonly isPartial: boolean;
 }
 
 /** The fields of a recording's settings that select its notes. */
@@ -42,35 +51,39 @@ export async function recordMissingNotes(
 
   const insertions = insertionsIn(markdown);
   const places = placesOf(insertions, (path) => inserted.get(path)?.marker);
-  const missing: Remark[] = [];
-  for (const run of new Set(places.map((place) => place.run))) {
-    const links = places.flatMap((place) => (place.run === run ? place.pictures : []));
-    const notes = await notesOn(list, workspace, inserted.get(links[0]!.path)!);
-    const remarks = remarksOnRun(insertions.remarks, run, links).map((remark) => ({ ...remark, event: -1 }));
-    const statuses = remarkStatuses(notes.map(unpinnedRemark), remarks);
-    missing.push(...statuses.filter(isNewOrChanged).map(({ remark }) => remark));
+  const recorded = new Set<ReaderNote>();
+  for (const { id, links, picture, isPartial } of runsOf(places, inserted)) {
+    const run = await runKeyOf(list, workspace, picture);
+    if (run === undefined) continue;
+    // The picture of another part of the recording can have the remark.
+    const candidates = isPartial ? insertions.remarks : remarksOnRun(insertions.remarks, id, links);
+    const remarks = candidates.map((remark) => ({ ...remark, event: -1 }));
+    const notes = notesOn(workspace, run, picture.marker);
+    for (const [k, { isPresent, isEdited }] of remarkStatuses(notes.map(unpinnedRemark), remarks).entries()) {
+      const note = notes[k]!;
+      if (isPresent || recorded.has(note)) continue;
+      recorded.add(note);
+      const is = isEdited ? 'edited' : isPartial ? 'unchecked' : 'missing';
+      list.missingNotes.push({ file, run, author: note.author, is });
+    }
   }
-  if (missing.length > 0) list.missingNotes.push(missingNotesText(list.environment.nameOf(file), missing));
 }
 
-function missingNotesText(name: string, missing: readonly Remark[]): string {
-  const counts = new Map<string | undefined, number>();
-  for (const { author } of missing) counts.set(author, (counts.get(author) ?? 0) + 1);
-  const authors = Array.from(counts, ([author, count]) => `${count} ${author ? `by ${author}` : 'unsigned'}`);
-  return [
-    `${name} lacks ${countText(missing.length, 'public note')} on its inserted pictures: ${authors.join(', ')}.`,
-    'The count includes deleted remarks.',
-    'To add a note, run “Refresh Diagrams in This File”.',
-  ].join(' ');
+/** Whole runs come first, so that a note that they lack does not count as unchecked. */
+function runsOf(places: readonly Place[], inserted: ReadonlyMap<string | undefined, InsertedPicture>): InsertedRun[] {
+  const runs = Array.from(new Set(places.map(({ run }) => run)), (id): InsertedRun => {
+    const links = places.flatMap((place) => (place.run === id ? place.pictures : []));
+    const picture = inserted.get(links[0]!.path)!;
+    const { subtree, branches, files } = storedPartOf(picture.marker);
+    return { id, links, picture, isPartial: (subtree ?? branches ?? files) !== undefined };
+  });
+  return runs.sort((a, b) => Number(a.isPartial) - Number(b.isPartial));
 }
 
-async function notesOn(list: PageList, workspace: Workspace, picture: InsertedPicture): Promise<ReaderNote[]> {
-  const { reference, subtree, branches, files } = storedPartOf(picture.marker);
-  // Only the trace tells whether the event of a note is in such a part.
-  if ((subtree ?? branches ?? files) !== undefined) return [];
-  const key = await runKeyOf(list, workspace, picture);
+function notesOn(workspace: Workspace, run: string, marker: PictureMarker): ReaderNote[] {
+  const { reference } = storedPartOf(marker);
   const notesFiles = workspace.annotations
-    .filter(({ runs }) => key !== undefined && runs.includes(key))
+    .filter(({ runs }) => runs.includes(run))
     .map(({ notesFile, notes }) => ({ address: notesFile, notes }));
   return withoutCopies(notesFiles)
     .flatMap(({ notes }) => notes)

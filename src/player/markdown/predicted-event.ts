@@ -1,4 +1,5 @@
 /** Resolves the event of a written prediction: a selector as in a note, or an input of “Go to” such as `timer:2`. */
+import { eventNumber } from '../../base/wording/count';
 import { readSelector } from '../../scenario/parse/overrides';
 import { authoredLinesOf, lineIndexOf } from '../../trace/authored';
 import { parseDestination } from '../../trace/find/go-to';
@@ -9,6 +10,7 @@ import { shownEvent, writtenTraceOf } from '../../trace/written-trace';
 
 /** The braces of a selector are optional. */
 const SELECTOR = /^\s*\{|\bkind\s*:/;
+const EVENT_NUMBER = /^[#\s\d,]+$/;
 
 /** Returns the first hidden event. A line of an author's diagram is one step, so all of it is hidden. */
 export function predictedEvent(text: string, trace: Trace): Destination {
@@ -16,6 +18,22 @@ export function predictedEvent(text: string, trace: Trace): Destination {
   const lines = authoredLinesOf(trace);
   if (!found.ok || lines === undefined) return found;
   return { ok: true, event: Math.min(found.event, lines[lineIndexOf(lines, found.event)]!.event) };
+}
+
+/**
+ * Returns a warning if an event number selects another line than the same number in the gutter, which counts the events
+ * of signs.
+ */
+export function numberingWarning(text: string, trace: Trace): string | undefined {
+  const lines = authoredLinesOf(trace);
+  const [predicted, inGutter] = [predictedEvent(text, trace), parseDestination(text, trace, false)];
+  if (!EVENT_NUMBER.test(text) || lines === undefined || !predicted.ok || !inGutter.ok) return undefined;
+  if (lineIndexOf(lines, predicted.event) === lineIndexOf(lines, inGutter.event)) return undefined;
+  return [
+    `The prediction from ${text} stops before the event that the diagram numbers ${eventNumber(predicted.event)},`,
+    'because a question counts each note with a sign as one event.',
+    'To avoid the ambiguity, use a selector, such as `{ kind: deliver, type: Reply }`, or `note:2`.',
+  ].join(' ');
 }
 
 function selectedEvent(text: string, trace: Trace): Destination {

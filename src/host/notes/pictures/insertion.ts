@@ -10,6 +10,7 @@ import type { LinkedPicture } from '../../../notes/remarks/inserted-remarks';
 import { pinRemarks } from '../../../notes/remarks/letters';
 import { placesOf, remarksOnRun } from '../../../notes/remarks/places';
 import type { Place } from '../../../notes/remarks/places';
+import { delimiterWarnings } from '../../../notes/remarks/remark';
 import { remarkStatuses } from '../../../notes/remarks/remark-status';
 import type { RemarkStatus } from '../../../notes/remarks/remark-status';
 import { pictureMarkdown } from '../../../notes/user/inserted-picture';
@@ -17,6 +18,7 @@ import { imageLinksIn, insertedTextAt, insertionBelow, replacementOf } from '../
 import type { ImageLink, PictureEdit } from '../../../notes/user/picture-edit';
 import { encodableMarkdown, encodingObstacle } from '../../documents/encoding-guard';
 import { nameInLink } from '../../documents/run-address';
+import { remarksText } from '../../export/remarks';
 import type { Host } from '../../host';
 import type { Preview } from './confirm-target';
 import type { InsertedRun, Look } from './drawn-run';
@@ -105,6 +107,8 @@ export async function insertPicture(
   const written = await writePlace(host, 'Insert', layout, content, pictures);
   if (written === undefined) return undefined;
   for (const notice of replacementNotices(written)) void window.showInformationMessage(notice);
+  const warning = remarksText([], delimiterWarnings(chosen.map(({ remark }) => remark)));
+  if (warning !== '') void window.showWarningMessage(warning);
   await rememberRemarks(host.memory, document.uri, chosen);
   return {
     picture: pictures[0].uri,

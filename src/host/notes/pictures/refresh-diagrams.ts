@@ -9,6 +9,7 @@ import type { LinkedPicture } from '../../../notes/remarks/inserted-remarks';
 import { pinRemarks } from '../../../notes/remarks/letters';
 import { damageWarnings, missingEventWarning } from '../../../notes/remarks/places';
 import type { Place } from '../../../notes/remarks/places';
+import { delimiterWarnings } from '../../../notes/remarks/remark';
 import type { RemarkStatus } from '../../../notes/remarks/remark-status';
 import { hasMergeConflict } from '../../../notes/user/inserted-picture';
 import { encodableMarkdown } from '../../documents/encoding-guard';
@@ -188,6 +189,8 @@ function report({ refreshed, inserted, skipped, notices, warnings }: Refresh): v
   if (inserted.length > replaced) summary.push(`Inserted ${countText(inserted.length - replaced, 'remark')}.`);
   if (replaced > 0) summary.push(`Replaced ${countText(replaced, 'remark')}.`);
   if (skipped.size > 0) summary.push(`Skipped ${skipped.size}: ${[...skipped].slice(0, 3).join('; ')}.`);
-  const text = remarksText([...warnings, ...notices], summary);
-  void (skipped.size + warnings.size === 0 ? window.showInformationMessage(text) : window.showWarningMessage(text));
+  const delimiters = delimiterWarnings(inserted.map(({ remark }) => remark));
+  const text = remarksText([...warnings, ...notices], [...summary, ...delimiters]);
+  const isWarning = skipped.size + warnings.size + delimiters.length > 0;
+  void (isWarning ? window.showWarningMessage(text) : window.showInformationMessage(text));
 }
