@@ -169,7 +169,7 @@ export async function reveal(
 
 /** The questions of an insertion depend on the file of its run, so a what-if is kept before the user can cancel them. */
 function reportKeptVariant(source: RunSource, run: Uri): undefined {
-  if (!isSameUri(source.uri, run))
+  if (source.uri !== undefined && !isSameUri(source.uri, run))
     void window.showInformationMessage(
       `The diagram was not inserted. The what-if is kept as ${workspace.asRelativePath(run)}.`,
     );
