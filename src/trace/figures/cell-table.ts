@@ -81,9 +81,17 @@ export function cellTable(
   }
 
   function isStale(node: number, key: string, { stored, order }: Cell): boolean {
-    if (truth !== undefined && !isTruth(node)) return history.at(truth, key, step)?.stored?.text !== stored?.text;
+    if (truth !== undefined && !isTruth(node)) {
+      const current = history.at(truth, key, step);
+      return !hidesCommittedValue(current) && current?.stored?.text !== stored?.text;
+    }
     return order !== undefined && nodes.some((other) => isOlder(order, history.at(other, key, step)?.order));
   }
+}
+
+/** An uncommitted write in place replaces the committed value, so the cell is no evidence that a read is stale. */
+function hidesCommittedValue(cell: Cell | undefined): boolean {
+  return cell?.pending !== undefined && (cell.stored === undefined || cell.stored.text === cell.pending.text);
 }
 
 /** Sorts nodes as in the trace. Two clients go on either side of the nodes that store the keys, as their lanes do. */

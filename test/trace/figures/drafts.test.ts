@@ -1,4 +1,4 @@
-/** Without isolation, each write changes the table at once, so a lane must show the table's value at all times. */
+/** Without snapshots, each write changes the table in place. A lane shows the table's value at all times. */
 import { expect, test } from 'vitest';
 import { MODELS } from '../../../src/models/registry';
 import { parseScenario } from '../../../src/scenario/parse/parse';
@@ -6,6 +6,7 @@ import { runScenario } from '../../../src/scenario/run/run';
 import { figuresOf } from '../../../src/trace/figures/figure-index';
 import { stateValues } from '../../../src/trace/figures/reader';
 import type { Trace } from '../../../src/trace/trace';
+import { large } from './support';
 
 type Operation = readonly [client: string, op: string, args?: object];
 
@@ -38,11 +39,21 @@ test.for(ENDINGS)('an overwritten write does not return to the lane: %s, then %s
     }
 });
 
-function run(operations: readonly Operation[]): Trace {
+test.for(WRITES)('a read is old only after the commit of a write in place: %j', ([op, args]) => {
+  const operations: Operation[] = [
+    ['alice', 'read', { where: 'x' }],
+    ['alice', 'commit'],
+    ['bob', op, args],
+  ];
+  expect(large(run(operations, '2pl'))![0]).toBe('alice sees: x = 1 (committed)');
+  expect(large(run([...operations, ['bob', 'commit']], '2pl'))![0]).toBe('alice sees: x = 1 (old, committed)');
+});
+
+function run(operations: readonly Operation[], level = 'none'): Trace {
   const text = JSON.stringify({
     faultline: 1,
     model: 'isolation',
-    params: { level: 'none', rows: 'x=1' },
+    params: { level, rows: 'x=1' },
     nodes: { session: ['alice', 'bob'], database: ['db'], warehouse: [] },
     workload: operations.map(([client, op, args], k) => ({ at: `${100 * k}ms`, client, op, args })),
     until: '1s',
