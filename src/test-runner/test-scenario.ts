@@ -5,8 +5,9 @@ import type { CodeProblem } from '../kernel/api/user-code';
 import { expectationText, judge, startJudging } from '../scenario/run/expect';
 import type { JudgeJob, ExpectationResult } from '../scenario/run/expect';
 import { startCounting, withSeed } from '../scenario/run/many-runs';
+import type { ManyRuns } from '../scenario/run/many-runs';
 import { expectsFailure, isOverRuns, SEARCH_HINT } from '../scenario/run/run-expectations';
-import { advance, sourcesOf, startRun } from '../scenario/run/run';
+import { advance, runScenario, sourcesOf, startRun } from '../scenario/run/run';
 import type { ScenarioRun } from '../scenario/run/run';
 import type { Expectation, Scenario, Span } from '../scenario/scenario';
 import { isOverTable, judgeTable } from '../scenario/vary/over-table';
@@ -95,7 +96,7 @@ export function startTest(scenario: Scenario): TestJob {
       const expectation = scenario.expect[cases.length];
       if (expectation === undefined) {
         if (cases.length === 0) cases.push(endCase(run.world.over), ...invariantCases(run));
-        const unchecked = uncheckedViolations(run);
+        const unchecked = uncheckedIds(scenario).flatMap((id) => violationText(run.trace, id) ?? []);
         if (unchecked.length > 0) cases.push({ ...cases.pop()!, uncheckedViolations: unchecked });
         isDone = true;
         return true;
@@ -138,12 +139,19 @@ export function testScenario(scenario: Scenario): readonly TestCase[] {
  */
 export function testSeeds(scenario: Scenario, runs: number): readonly TestCase[] {
   if (runs === 1) return testScenario(scenario);
-  if (scenario.expect.length === 0) return testWithoutExpectations(scenario, runs);
+  const hasExpectations = scenario.expect.length > 0;
+  if (!hasExpectations && scenario.world.model.sources !== undefined) return testWithoutExpectations(scenario, runs);
   const job = startCounting(scenario, runs);
   while (!job.advance(100_000));
-  const { expectations, error, seeds } = job.result();
+  const result = job.result();
+  const { error, seeds } = result;
   if (error !== undefined)
     return errorCases(scenario, { ...error, message: `${error.message} (with seed ${seeds.to})` });
+  const cases = hasExpectations ? casesOverSeeds(scenario, result) : testScenario(scenario);
+  return withUnchecked(cases, uncheckedOverSeeds(scenario, result));
+}
+
+function casesOverSeeds(scenario: Scenario, { runs, expectations }: ManyRuns): readonly TestCase[] {
   const bySeed = new Map<number, readonly TestCase[]>();
   const casesOf = (seed: number): readonly TestCase[] => {
     const cases = bySeed.get(seed) ?? testScenario(withSeed(scenario, seed));
@@ -176,11 +184,10 @@ export function testSeeds(scenario: Scenario, runs: number): readonly TestCase[]
   });
 }
 
-/** Returns the cases of the first seed that fails, or else of the scenario's seed. */
+/** Tests a user's code. Returns the cases of the first seed that fails, or else of the scenario's seed. */
 function testWithoutExpectations(scenario: Scenario, runs: number): readonly TestCase[] {
-  const { seed: ownSeed, model } = scenario.world;
+  const ownSeed = scenario.world.seed;
   const own = testScenario(scenario);
-  if (model.sources === undefined) return own;
   for (let seed = ownSeed; seed < ownSeed + runs; seed++) {
     const cases = seed === ownSeed ? own : testScenario(withSeed(scenario, seed));
     const { error } = cases[0]!;
@@ -207,17 +214,35 @@ function invariantCases(run: ScenarioRun): TestCase[] {
   });
 }
 
-/** Describes the first violation of each invariant that no expectation names, unless a longer run resolves it. */
-function uncheckedViolations({ scenario, trace }: ScenarioRun): string[] {
-  const { expect, world } = scenario;
+/** Returns the ids of the invariants that no case checks. */
+function uncheckedIds({ expect, world: { model } }: Scenario): string[] {
   // `invariantCases` checks every invariant.
-  if (expect.length === 0 && world.model.sources !== undefined) return [];
-  return world.model.invariants.flatMap(({ id }) => {
-    if (expect.some((each) => 'invariant' in each && each.invariant === id)) return [];
-    const event = find(trace, { kind: 'violation', name: id });
-    if (event < 0 || recoveryAt(trace, event) !== undefined) return [];
-    return `${id} at ${formatTime(trace.t[event]!)}${detailSuffix(id, eventCaption(trace, event))}`;
+  if (expect.length === 0 && model.sources !== undefined) return [];
+  const isNamed = (id: string): boolean => expect.some((each) => 'invariant' in each && each.invariant === id);
+  return model.invariants.map(({ id }) => id).filter((id) => !isNamed(id));
+}
+
+/** Describes the first violation of an invariant, unless a longer run resolves it. */
+function violationText(trace: Trace, id: string): string | undefined {
+  const event = find(trace, { kind: 'violation', name: id });
+  if (event < 0 || recoveryAt(trace, event) !== undefined) return undefined;
+  return `${id} at ${formatTime(trace.t[event]!)}${detailSuffix(id, eventCaption(trace, event))}`;
+}
+
+/** Describes each unchecked invariant's violation with the first seed that has one. */
+function uncheckedOverSeeds(scenario: Scenario, { invariants }: ManyRuns): string[] {
+  return uncheckedIds(scenario).flatMap((id) => {
+    for (const seed of invariants.find((each) => each.id === id)!.failedSeeds) {
+      const text = violationText(runScenario(withSeed(scenario, seed)).trace, id);
+      if (text !== undefined) return `${text} (with seed ${seed})`;
+    }
+    return [];
   });
+}
+
+/** Replaces the unchecked violations of the cases, which describe a single seed. */
+function withUnchecked(cases: readonly TestCase[], violations: readonly string[]): readonly TestCase[] {
+  return cases.map((each, i) => ({ ...each, uncheckedViolations: i === cases.length - 1 ? violations : [] }));
 }
 
 function errorCases({ expect }: Scenario, error: CodeProblem): TestCase[] {

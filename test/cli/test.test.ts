@@ -52,6 +52,22 @@ test('names a violation only if no expectation checks it', async () => {
   expect((await faultline('test', 'unchecked/named.scenario.yaml')).out).not.toMatch(UNCHECKED);
 });
 
+test.each([
+  ['an expectation', 'expect: [ { event: { kind: invoke } } ]\n'],
+  ['no expectation', ''],
+])('`--seeds` names an unchecked violation of a later seed, in a file with %s', async (_, expectations) => {
+  const lossy = TWICE.replace(/faults: .*/, 'network: { loss: 0.2 }\nseed: 1');
+  const path = file(`unchecked/seeds-${expectations.length}.scenario.yaml`, lossy + expectations);
+  expect((await faultline('test', path)).out).not.toMatch(UNCHECKED);
+  const { status, out } = await faultline('test', path, '--seeds', '30');
+  expect(status).toBe(0);
+  expect(out.match(/violated, but not in .*/g)).toEqual([expect.stringMatching(UNCHECKED)]);
+  const seed = /\(with seed (\d+)\)/.exec(out)![1]!;
+  expect(
+    (await faultline('test', file('unchecked/seed.scenario.yaml', lossy.replace(/seed: \d+/, `seed: ${seed}`)))).out,
+  ).toMatch(UNCHECKED);
+});
+
 test.each(['run', 'test'])('`%s` offers a search for an expected violation that does not occur', async (command) => {
   const outputOf = async (path: string): Promise<string> => {
     const { out, err } = await faultline(command, path);
