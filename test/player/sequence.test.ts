@@ -4,6 +4,8 @@ import { runToEnd } from '../../src/base/job';
 import { buildDeck } from '../../src/player/build-deck';
 import type { Deck } from '../../src/player/deck';
 import { handoutOf } from '../../src/player/html/handout';
+import { openRun } from '../../src/player/run/open-run';
+import { openSequence } from '../../src/player/run/open-sequence';
 import { createViewChoices, inView } from '../../src/player/view-choices';
 import { memoryEnvironment } from './environment';
 
@@ -31,6 +33,23 @@ test('a long diagram of an author continues on further sheets, with each line on
   const html = printed((await build(fenced('mermaid', 'sequenceDiagram', ...lines))).deck);
   expect(html.match(/(?<=>)line\d+(?=<)/g)).toEqual(texts);
   expect(html).toContain('aria-label="Sequence diagram, continued"');
+});
+
+test('a late message of an author is an envelope with its text from its note until it arrives', async () => {
+  const lines = ['Note over a: sends x = 1 to store', 'b->>store: x = 2', 'a->>store: x = 1'];
+  const { deck } = await build(fenced('mermaid', 'sequenceDiagram', ...lines));
+  const sequence = openSequence(openRun(deck.pages[0]!.run!, 800));
+  const arrowsUntil = (last: number): string[] =>
+    sequence
+      .until(last, false)
+      .rows.flatMap((row) =>
+        row.is === 'arrow' ? `${row.paragraphs[0]}: ${row.end}${row.departure === undefined ? '' : ', sloped'}` : [],
+      );
+  expect([0, 2, 3].map(arrowsUntil)).toEqual([
+    ['x = 1: envelope'],
+    ['x = 2: head', 'x = 1: envelope, sloped'],
+    ['x = 2: head', 'x = 1: head, sloped'],
+  ]);
 });
 
 test('an execution keeps its nested blocks and its destroyed participant', async () => {

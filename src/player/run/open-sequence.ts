@@ -4,7 +4,8 @@ import { headFacts, stepTime } from '../../diagram/content/heads/head-facts';
 import type { HeadFacts } from '../../diagram/content/heads/head-facts';
 import { sequenceBefore, sequenceDiagramOf } from '../../diagram/content/sequence/diagram';
 import { frameOf } from '../../diagram/content/sequence/frame';
-import type { RowRange, SequenceDiagram } from '../../diagram/content/sequence/rows';
+import type { Row, RowRange, SequenceDiagram } from '../../diagram/content/sequence/rows';
+import { withDepartures } from '../../diagram/content/sequence/view/linked-rows';
 import type { Scene } from '../../diagram/scene/scene';
 import { sequenceHighlight } from '../../diagram/sequence/highlight';
 import type { SequenceHighlight } from '../../diagram/sequence/highlight';
@@ -79,15 +80,18 @@ function authoredScene({ run: { authored }, scene }: OpenRun): Scene {
 /** An author's rows are in the order of their events. */
 function firstRows(whole: SequenceDiagram, last: number): SequenceDiagram {
   const count = whole.rows.findLastIndex(({ events }) => events.some((event) => event <= last)) + 1;
+  const rows = withMessagesInFlight(whole.rows, count);
   const clipped = <R extends RowRange>(ranges: readonly R[]): R[] =>
-    ranges.filter(({ from }) => from < count).map((range) => ({ ...range, to: Math.min(range.to, count) }));
+    ranges
+      .filter(({ from }) => from < count)
+      .map((range) => (range.to > count ? { ...range, to: rows.length } : range));
   const blocks = whole.blocks
     .filter(({ start }) => start < count)
     .map((block) => ({ ...block, end: (block.end ?? count) < count ? block.end : undefined }));
   const [walls, bands] = [clipped(whole.walls), clipped(whole.bands)];
   return {
     ...whole,
-    rows: whole.rows.slice(0, count),
+    rows,
     whole: whole.rows,
     bars: clipped(whole.bars),
     blocks,
@@ -95,4 +99,17 @@ function firstRows(whole: SequenceDiagram, last: number): SequenceDiagram {
     bands,
     result: whole.result?.lines.every((line) => line < count) ? whole.result : undefined,
   };
+}
+
+/** Returns the first `count` rows, and below them an envelope for each late message that has not arrived. */
+function withMessagesInFlight(whole: readonly Row[], count: number): Row[] {
+  const shown = whole.slice(0, count);
+  const inFlight = whole.slice(count).flatMap((row): Row | [] => {
+    if (row.is !== 'arrow' || row.departure === undefined || row.departure >= count) return [];
+    const { blockLanes, branches } = shown.at(-1)!;
+    const withoutFate = { end: 'envelope', head: 'open', remark: undefined, wall: undefined, isRinged: false } as const;
+    return { ...row, ...withoutFate, events: [row.send], departure: undefined, blockLanes, branches };
+  });
+  inFlight.sort((a, b) => a.events[0]! - b.events[0]!);
+  return withDepartures([...shown, ...inFlight], (k) => k >= count);
 }
