@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../../src/base/job';
 import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import { sceneOf } from '../../../src/diagram/content/scene-of';
-import { sequenceBefore } from '../../../src/diagram/content/sequence/diagram';
+import { sequenceBefore, sequenceDiagramOf } from '../../../src/diagram/content/sequence/diagram';
 import { frameOf } from '../../../src/diagram/content/sequence/frame';
 import { drawSequence } from '../../../src/diagram/sequence/draw/picture';
 import type { SvgNode } from '../../../src/diagram/sequence/draw/svg-node';
@@ -135,13 +135,27 @@ describe('a slope', () => {
     ]);
   });
 
+  test('that the verdict highlights may pass behind the result and the label of one arrow', () => {
+    expect(drawn('lamport-name-claims', 'seq-slope')).toHaveLength(1);
+  });
+
+  test('stays if the note that replaces it would make the story scroll', () => {
+    const story = storyNamed('pbft-normal-case');
+    const diagram = sequenceDiagramOf(runToEnd(sceneOf(story.trace)), storyPart(story));
+    const layouts = Array.from({ length: 30 }, (_, k) =>
+      layOutSequence(diagram, { widthPx: 900, heightPx: 450 + 5 * k }),
+    );
+    const lowest = layouts.find(({ scrolls }) => !scrolls)!;
+    expect(select(drawSequence(lowest), 'seq-slope')).toHaveLength(2);
+  });
+
   test('that would cross a text is horizontal and has a note at its send, at every step', () => {
-    const layout = lessonLayout('lamport-name-claims');
-    const note = 'sends claim name “fox”, timestamp 3 to carol';
+    const layout = lessonLayout('pbft-normal-case');
+    const note = 'sends Prepare #1 to replica-1';
     const send = layout.diagram.rows.find(({ paragraphs }) => paragraphs[0] === note)!.events[0]!;
-    const arrival = storyNamed('lamport-name-claims').trace.partner[send]!;
+    const arrival = storyNamed('pbft-normal-case').trace.partner[send]!;
     for (const last of [send, arrival - 1, arrival]) {
-      const picture = drawSequence(pastLayout('lamport-name-claims', last));
+      const picture = drawSequence(pastLayout('pbft-normal-case', last));
       expect(select(picture, 'seq-slope')).toEqual([]);
       expect(select(picture, 'seq-note').map(textOf)).toContain(note);
     }

@@ -5,11 +5,15 @@ import { join } from 'node:path';
 import { Resvg, initWasm } from '@resvg/resvg-wasm';
 import fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
+import { withoutSlopes } from '../../../src/diagram/content/sequence/view/linked-rows';
 import { drawSequence } from '../../../src/diagram/sequence/draw/picture';
 import type { SvgNode } from '../../../src/diagram/sequence/draw/svg-node';
 import { centreX } from '../../../src/diagram/sequence/layout/metrics';
 import type { Box } from '../../../src/diagram/sequence/layout/metrics';
 import { layOutSequence } from '../../../src/diagram/sequence/layout/plan';
+import type { SequenceLayout } from '../../../src/diagram/sequence/layout/plan';
+import { pointOn } from '../../../src/diagram/sequence/layout/segments';
+import type { Segment } from '../../../src/diagram/sequence/layout/segments';
 import { PAGE_PX } from '../../../src/formats/svg/page-lanes';
 import { elementStyleOf } from '../../../src/formats/svg/style';
 import { LESSONS, lessonTextOf } from '../../../src/notes/course/lessons';
@@ -21,7 +25,7 @@ import { traceOf } from '../../scenario/edit/lesson-drafts';
 import type { Story } from '../defects/stories';
 import { timeDefects } from './time-defects';
 import { menuFaults, openBundled, tryWhatIf } from '../../why/what-if-trials';
-import { layoutOf, numberOf, rectOf, select, storyNamed, storyPart, textOf } from './pictures';
+import { VIEWPORT, layoutOf, numberOf, rectOf, select, storyNamed, storyPart, textOf } from './pictures';
 
 type NamedBox = Box & { readonly name: string };
 
@@ -76,7 +80,7 @@ function expectTruePicture(story: Story): void {
     expect(texts.length).toBeGreaterThan(deliveries.length / 2);
     expect(overlaps(texts, texts), id).toEqual([]);
     const upright = select(picture, 'seq-text').filter(({ className }) => !className.includes('seq-outage-label'));
-    expect(crossedBySlopes(picture, upright.flatMap(textBoxes)), id).toEqual([]);
+    expect(crossedBySlopes(avoidableSlopes(layout), upright.flatMap(textBoxes)), id).toEqual([]);
     expect(
       texts.filter(({ left, right }) => left < 0 || right > layout.widthPx),
       id,
@@ -119,14 +123,20 @@ function arrowsIn(picture: readonly SvgNode[]): string[] {
   );
 }
 
+/** Returns the slopes that neither explain the verdict nor keep the story from scrolling. */
+function avoidableSlopes({ boxes, diagram, scrolls }: SequenceLayout): Segment[] {
+  const sends = new Set(diagram.rows.flatMap((row) => (row.is === 'arrow' ? row.send : [])));
+  const horizontal = { ...diagram, rows: withoutSlopes(diagram.rows, sends) };
+  if (!scrolls && layOutSequence(horizontal, VIEWPORT).scrolls) return [];
+  return diagram.rows.flatMap((row, k) =>
+    row.is === 'arrow' && row.isEvidence !== true ? (boxes[k]!.slope ?? []) : [],
+  );
+}
+
 /** Returns the texts that have a point of a slope well inside them. */
-function crossedBySlopes(picture: readonly SvgNode[], texts: readonly NamedBox[]): string[] {
-  const points = select(picture, 'seq-slope').flatMap((line) =>
-    Array.from({ length: SLOPE_POINTS }, (_, k) => {
-      const at = (axis: string): number =>
-        numberOf(line, `${axis}1`) + ((numberOf(line, `${axis}2`) - numberOf(line, `${axis}1`)) * k) / SLOPE_POINTS;
-      return { x: at('x'), y: at('y') };
-    }),
+function crossedBySlopes(slopes: readonly Segment[], texts: readonly NamedBox[]): string[] {
+  const points = slopes.flatMap((slope) =>
+    Array.from({ length: SLOPE_POINTS }, (_, k) => pointOn(slope, k / SLOPE_POINTS)),
   );
   const isCrossed = ({ left, right, top, bottom }: Box): boolean =>
     points.some(({ x, y }) => left + 3 < x && x < right - 3 && top + 3 < y && y < bottom - 3);

@@ -126,6 +126,8 @@ export interface ArrowRow extends RowBase {
   readonly remark?: string | undefined;
   /** Set if it slopes: the row of its send. Its own row is that of its arrival. */
   readonly departure?: number | undefined;
+  /** True if it slopes and the verdict highlights it. */
+  readonly isEvidence?: boolean;
   /** True if an arrow of the same broadcast directly above it has its label. */
   readonly sharesLabel?: boolean;
 }

@@ -89,7 +89,7 @@ export function layOutSequence(sloped: SequenceDiagram, viewport: Viewport, font
   const headsPx =
     HEADS_PAD_PX + LINE_PX * Math.max(2, ...sloped.heads.map(({ name, subtitles }) => name.length + subtitles.length));
   const setup = { top: headsPx, fonts, allowsBlocks: true };
-  const { diagram, horizontalSends, plan } = planWithoutCrossings(sloped, viewport, setup);
+  const { diagram, horizontalSends, plan } = planSlopes(sloped, viewport, setup);
   const { widthPx } = plan.lanes;
   const boxes = plan.shapes.map(({ box, parts, row, slope }, k) => ({
     ...moved(box, 0, plan.ys[k]!),
@@ -107,15 +107,21 @@ function hasHiddenRows({ isOpenEnded, rows, whole = rows }: SequenceDiagram): bo
   return isOpenEnded || rows.length < whole.length;
 }
 
+type PlannedDiagram = Pick<SequenceLayout, 'diagram' | 'horizontalSends'> & { readonly plan: Plan };
+
+/** Slopes that cross a text become horizontal, unless their notes would make the story scroll. */
+function planSlopes(diagram: SequenceDiagram, viewport: Viewport, setup: Setup): PlannedDiagram {
+  const plan = bestPlan(diagram, viewport, setup);
+  const sloped = { diagram, plan, horizontalSends: new Set<number>() };
+  const horizontal = withoutCrossings(sloped, viewport, setup);
+  return horizontal.plan.scrolls && !plan.scrolls ? sloped : horizontal;
+}
+
 /** A horizontal message moves the rows below it, so the remaining slopes are checked again. */
-function planWithoutCrossings(
-  sloped: SequenceDiagram,
-  viewport: Viewport,
-  setup: Setup,
-): Pick<SequenceLayout, 'diagram' | 'horizontalSends'> & { readonly plan: Plan } {
+function withoutCrossings(first: PlannedDiagram, viewport: Viewport, setup: Setup): PlannedDiagram {
+  const sloped = first.diagram;
   const horizontalSends = new Set<number>();
-  let diagram = sloped;
-  let plan = bestPlan(diagram, viewport, setup);
+  let { diagram, plan } = first;
   // A slope without a horizontal form keeps crossing.
   while (plan.crossing.some((send) => !horizontalSends.has(send))) {
     for (const send of plan.crossing) horizontalSends.add(send);

@@ -58,18 +58,26 @@ export function withSlopes(
   return shapes.map((shape, k) => (isCrossed(k) ? { ...shape, isCrossed: true } : shape));
 }
 
-/** Returns the sends of the slopes that cross a text. `shapes` are the result of `withSlopes`. */
+/**
+ * Returns the sends of the slopes that cross a text. A slope that explains the verdict may pass behind the result and the
+ * label of one arrow. `shapes` are the result of `withSlopes`.
+ */
 export function crossingSends(shapes: readonly Shape[], ys: readonly number[]): number[] {
   if (!shapes.some(({ slope }) => slope !== undefined)) return [];
-  const texts = shapes.flatMap(({ remark, text }, k) =>
+  const texts = shapes.flatMap(({ remark, row, text }, k) =>
     [text, remark].flatMap((label) =>
-      label === undefined || label.bottom === label.top ? [] : moved(label, 0, ys[k]!),
+      label === undefined || label.bottom === label.top
+        ? []
+        : { box: moved(label, 0, ys[k]!), kind: label !== text ? 'remark' : row.is === 'arrow' ? 'label' : row.look },
     ),
   );
   return shapes.flatMap(({ row, slope }, k) => {
     if (slope === undefined || row.is === 'note') return [];
     const line = lowered(slope, ys[k]!);
-    return texts.some((text) => crosses(line, padded(text, 0, -LEADING_PX))) ? row.send : [];
+    const crossed = texts.filter(({ box }) => crosses(line, padded(box, 0, -LEADING_PX)));
+    const others = crossed.filter(({ kind }) => kind !== 'result');
+    const isAllowed = row.isEvidence === true && others.length <= 1 && others.every(({ kind }) => kind === 'label');
+    return crossed.length === 0 || isAllowed ? [] : row.send;
   });
 }
 

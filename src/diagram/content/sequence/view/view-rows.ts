@@ -83,12 +83,25 @@ function maxCharsOf(lines: readonly Line[]): number {
 
 type OwnFields<R extends Row> = Omit<R, Exclude<keyof Row, 'is'> | 'lists'>;
 
-function arrowFields({ scene }: TextFrame, arrow: Arrow, { counts }: RowFacts): OwnFields<ArrowRow> {
+function arrowFields({ scene }: TextFrame, arrow: Arrow, { counts, run }: RowFacts): OwnFields<ArrowRow> {
   const { events, fate, from, isResponse, remark = counts.get(events[0]!), send = events[0]!, to, wall } = arrow;
   const isInFlight = fate === 'unknown' && isFutureHidden(scene.seenBy);
   const end = fate === 'lost' ? 'cross' : 'head';
   const head = fate === 'unknown' ? 'open' : (arrow.head ?? 'filled');
-  return { is: 'arrow', send, isResponse, head, from, to, wall, remark, end: isInFlight ? 'envelope' : end };
+  const isHighlighted = (event: number): boolean => run.sentence?.highlight?.events.includes(event) === true;
+  const evidence = arrow.isSloped === true && [send, ...events].some(isHighlighted) && { isEvidence: true };
+  return {
+    is: 'arrow',
+    send,
+    isResponse,
+    head,
+    from,
+    to,
+    wall,
+    remark,
+    end: isInFlight ? 'envelope' : end,
+    ...evidence,
+  };
 }
 
 function noteFields(frame: TextFrame, note: Note, previous: Line | undefined, facts: RowFacts): OwnFields<NoteRow> {
