@@ -126,6 +126,8 @@ test('a control applies on top of the task, and each is one undo step', async ()
   await inBoth(toggle, task);
   await inBoth(click('Undo'), both);
   await inBoth(click('Undo'), task);
+  // Intended: only the editor has Redo.
+  await inBoth(keys('Control+Shift+z'), task, both);
 });
 
 test('a change by hand keeps the rule and the controls, and Undo restores a what-if that was left', async () => {
