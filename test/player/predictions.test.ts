@@ -82,5 +82,5 @@ test('the sequence diagram of a story has its signs, and reveals none early', as
   expect(whole.blocks.map(({ kind }) => kind)).toEqual(['down', 'paused']);
   expect(whole.walls).toHaveLength(1);
   expect(whole.rows.filter((row) => row.is === 'arrow' && row.departure !== undefined)).toHaveLength(1);
-  expect(until(0, false)).toMatchObject({ rows: { length: 1 }, blocks: [], walls: [] });
+  expect(until(0, false)).toMatchObject({ rows: [{ look: 'departure' }, { end: 'envelope' }], blocks: [], walls: [] });
 });
