@@ -82,18 +82,31 @@ function* ownTimes(input: Input): Generator<void, Float64Array> {
 }
 
 function visitOwnIntervals(input: Input, span: number, visit: Visit): void {
-  const { start, end, path, spans } = input;
+  const { start, end, path } = input;
   const { firstChild } = input.tree;
   const until = Math.min(end[span]!, path.end[path.length - 1]!);
-  let from = Math.max(start[span]!, input.fromUs ?? path.start[0]!);
-  if (from < until && firstChild[span] !== firstChild[span + 1]) {
-    for (const child of childrenByStart(input, span)) {
-      if ((spans.flags[child]! & SPAN_FLAG.listener) !== 0) continue;
-      if (from < Math.min(start[child]!, until)) visit(from, Math.min(start[child]!, until));
-      from = isOpenWork(spans, child) ? until : Math.max(from, end[child]!);
-    }
+  const from = Math.max(start[span]!, input.fromUs ?? path.start[0]!);
+  const hasChildren = firstChild[span] !== firstChild[span + 1];
+  const tailFrom = hasChildren && from < until ? visitGaps(input, span, from, until, visit) : from;
+  if (tailFrom < until) visit(tailFrom, until);
+}
+
+/**
+ * Visits the intervals before each child in which no child runs, and returns the end of the children. The loop has its
+ * own function, because V8 otherwise deoptimizes the code after it repeatedly for a span with many children.
+ */
+function visitGaps(input: Input, span: number, fromUs: number, until: number, visit: Visit): number {
+  const { start, end, spans } = input;
+  const children = childrenByStart(input, span);
+  let from = fromUs;
+  for (let n = 0; n < children.length; n++) {
+    const child = children[n]!;
+    if ((spans.flags[child]! & SPAN_FLAG.listener) !== 0) continue;
+    const to = Math.min(start[child]!, until);
+    if (from < to) visit(from, to);
+    from = isOpenWork(spans, child) ? until : Math.max(from, end[child]!);
   }
-  if (from < until) visit(from, until);
+  return from;
 }
 
 function childrenByStart({ tree: { firstChild, children }, start }: Input, span: number): Int32Array {

@@ -39,8 +39,9 @@ export function* withCoveredTransit(
   const callee = { ...input, enters: (span: number) => input.enters(span) && role[span] !== SPAN_ROLE.consumer };
   const covers = new Map<number, Cover>();
   for (let n = 0; n < path.length; n++) {
+    if (path.end[n]! - path.start[n]! < minUs || path.wait[n] !== 0) continue;
     const [call, from, to] = [path.span[n]!, path.start[n]!, path.end[n]!];
-    if (to - from < minUs || path.wait[n] !== 0 || (flags[call]! & SPAN_FLAG.hasServer) === 0) continue;
+    if ((flags[call]! & SPAN_FLAG.hasServer) === 0) continue;
     const remote = [...childrenOf(input.tree, call)].filter((span) => role[span] === SPAN_ROLE.server);
     const running = subtreeOf(callee, remote).filter(
       (span) => input.start[span]! < to - toleranceUs && input.ownEnd[span]! > from + toleranceUs,
