@@ -121,7 +121,8 @@ function* failureFindings(graph: SpanGraph, { retries, cause, hasRoot, errorOf }
   const hasRootSucceeded = !isRootMissing && hasFlag(graph, root, SPAN_FLAG.succeeded) && hasStatus(graph.spans[root]!);
   const hasResponse = role[root] === SPAN_ROLE.server || role[root] === SPAN_ROLE.client;
   // Requests with one label have one route, but queries and RPCs with one label may differ.
-  const operationOf = (span: number): number | string => routeLabel(graph.texts[name[span]!]!) ?? name[span]!;
+  const operationOf = (span: number): string =>
+    `${graph.callee[span]} ${routeLabel(graph.texts[name[span]!]!) ?? name[span]}`;
   for (const group of yield* failuresOf(graph, retries, cause, hasRoot, errorOf)) {
     const { spans, fatal, leads, areCallers, example, reporter } = group;
     const { type, message, detail, status } = errorOf(example);
@@ -250,7 +251,9 @@ function* cancellationFindings(graph: SpanGraph, { cancellations, errorOf }: Evi
     return [{ server, lastSpan, us: (end[lastSpan]! - end[call]!) / 1000 }];
   };
   for (const { spans, calls, responses } of cancellations) {
+    const hasOneCallee = spans.every((call) => graph.callee[call] === graph.callee[spans[0]!]);
     yield Object.assign(base(graph, 'failure', spans, totalNs(graph, spans)), errorOf(spans[0]!), {
+      ...(!hasOneCallee && { callee: undefined }),
       cancellation: { calls, responses, finished: spans.flatMap(finishedAfter) },
       isRecovered: true,
       fatal: false,

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { otlpOf } from './otlp-file';
 import { explain, explainAll, span, spanFile } from './spans';
+import { ROOT, call, told } from './told';
 
 function readStatus(status: unknown): { failed: boolean; warnings: string[] } {
   const text = otlpOf(1, () => ({ parent: -1, service: 'kiosk', name: 'turn', startUs: 0, endUs: 900 }));
@@ -25,4 +26,23 @@ it.each(['FAILED', 13, true])('warns about the status code %j', (code) =>
 it.each(['error.object', 'error.message'])('reads the reason from %s in a log of any name', (field) => {
   const notes = [{ at: 1, text: 'log', fields: { [field]: 'no such card' } }];
   expect(explain(span('r', 0, 9, { failed: true, notes })).findings).toMatchObject([{ message: 'no such card' }]);
+});
+
+it('does not attribute the failures of several peers to the first', () => {
+  const failed = { failed: true, message: 'connection refused' };
+  const calls = ['east', 'west', 'north'].map((peer, k) => call('load', 10 * k, 10 * k + 5, { peer, ...failed }));
+  expect(told([ROOT, ...calls]).findings).toEqual([
+    'The call from web to east load and 2 other operations failed 3 times: “connection refused”.',
+  ]);
+});
+
+it('does not attribute the cancelled calls to several peers to the first', () => {
+  const cancelled = { failed: true, message: 'context canceled' };
+  const { findings } = told([
+    { ...ROOT, ms: [0, 30], attributes: { 'http.response.status_code': 200 } },
+    call('load', 1, 20, { peer: 'east' }),
+    call('load', 1, 21, { peer: 'west', ...cancelled }),
+    call('load', 1, 21, { peer: 'north', ...cancelled }),
+  ]);
+  expect(findings).toEqual([expect.stringMatching(/^web cancelled 2 calls to load after /)]);
 });

@@ -274,7 +274,7 @@ export interface FailureFinding extends FindingBase, SpanError {
   readonly succeededRequest: string | undefined;
   /** The nearest error with a reason among the spans that the failure reached. Set if its own span has no reason. */
   readonly outerError?: { readonly reporter: string; readonly error: SpanError } | undefined;
-  /** Number of names that the spans have besides `name`. */
+  /** Number of operations among the spans besides the first. Calls to different callees are different operations. */
   readonly otherNames: number;
   /** The error of each span. Set if the messages differ in their arguments, so that `message` is an example. */
   readonly spanErrors: readonly SpanError[] | undefined;
