@@ -1309,6 +1309,11 @@ scenarios:
       - byzantine generals, византийск генерал
       - traitor, lie, lying, untrust, предател, лгать, врать, недовер, treacher
 
+  health-check-fails:
+    keyPoints:
+      - health check, healthcheck, load balancer, балансировщик
+      - rotation, stop sending, unhealthy, ротаци, исключ, переста
+
   health-checks:
     keyPoints:
       - health check, healthcheck, load balancer, балансировщик
@@ -1432,6 +1437,12 @@ scenarios:
       - acceptor, акцептор
       - restart, disk, stable storage, перезапуск, рестарт, диск
       - accept, promise, принят, обеща
+
+  paxos-two-phases:
+    keyPoints:
+      - paxos, паксос
+      - promise, prepare, обеща
+      - value, значени
 
   pbft-new-view:
     keyPoints:
@@ -1642,6 +1653,11 @@ scenarios:
     keyPoints:
       - load shed, сброс нагруз
       - overload, queue, reject, перегруз, очеред, отклон
+
+  three-latencies:
+    keyPoints:
+      - unbounded delay, неограничен задерж
+      - no upper, no limit, no correct, no guarantee, short timeout, верхн, нет гарант, коротк, no right
 
   timeout-long:
     keyPoints:

@@ -179,3 +179,14 @@ test.each([...SUMMARIES.keys()])('the inserted summary of %s gets no added diagr
   const { deck } = await buildDeck({ files: ['a.md'] }, { ...environment, studyPathOf: async (path) => path }, false);
   expect(deck.pages.filter(({ isAdded }) => isAdded).map(({ id }) => id)).toEqual([]);
 });
+
+test.each([
+  ['health-check-fails', 'Chapter 8', 'A **load balancer** must stop sending requests to a crashed server.'],
+  ['paxos-two-phases', 'Chapter 9', 'In **Paxos**, a promise reports the accepted value.'],
+  ['three-latencies', 'Chapter 9', 'With **unbounded delays**, there is no correct timeout.'],
+])('the short scenario %s illustrates a sentence that makes its key points', async (id, chapter, sentence) => {
+  const environment = memoryEnvironment({ 'club/a.md': `# ${chapter}\n\n${sentence}\n` });
+  const studyPathOf = async (address: string) => address;
+  const { deck } = await buildDeck({ files: ['club'] }, { ...environment, studyPathOf }, false);
+  expect(deck.pages.filter(({ isAdded }) => isAdded).map((page) => page.id)).toEqual([id]);
+});
