@@ -253,6 +253,12 @@ describe.each(['timeline', 'timeline in the editor'])('the reason of the first f
     expect(PICTURES[view]!(traceOfSpans([{ ...ROOT, ...failed }, busy, ...calls]))).toContain(REASON);
   });
 
+  it('names its span if the label is wider than the bar, beside another bar', () => {
+    const message = `${REASON} while the statement was waiting for a lock that another transaction holds`;
+    const calls = [call('insert', 10, 6000), call('update', 6100, 9990, { failed: true, message })];
+    expect(PICTURES[view]!(traceOfSpans([{ ...ROOT, failed: true }, ...calls]))).toContain(`✕ update: ${REASON}`);
+  });
+
   it('has a label if another call fails just before it', () => {
     const trace = traceOfSpans([
       { ...ROOT, ...failed },

@@ -52,7 +52,8 @@ export function labelBars(frame: TimelineFrame, drawn: readonly DrawnBar[], merg
     const hasErrorLabel = error !== undefined && (errorCounts.get(error) ?? 0) < (isBracketed ? 1 : MAX_ERROR_LABELS);
     if (hasErrorLabel) {
       errorCounts.set(error, (errorCounts.get(error) ?? 0) + 1);
-      requestErrorLabel(frame, each, error, inside !== 'name' && !isBracketed);
+      const needsName = inside !== 'name' || canOverhangOtherBar(frame, each, drawn, error);
+      requestErrorLabel(frame, each, error, needsName && !isBracketed);
     }
     if (isBracketed) continue;
     const key = `${each.box.node} ${explanation.spans.name[span]!}`;
@@ -79,6 +80,15 @@ function mergedBarOf({ timeline }: TimelineFrame, merged: readonly MergedBars[],
   const position = timeline.rows.positionOf[bar]!;
   const block = merged.find(({ from, to }) => from <= position && position < to);
   return block && { ...block.extent, box: block.box, bar };
+}
+
+/** A label that is wider than its bar could be read as that of another bar in the lane. */
+function canOverhangOtherBar(frame: TimelineFrame, own: DrawnBar, drawn: readonly DrawnBar[], text: string): boolean {
+  const excessPx = frame.ruler.widthPx(text) - (own.right - own.left);
+  const isBeside = ({ box, left, right }: DrawnBar): boolean =>
+    box === own.box &&
+    ((right <= own.left && right > own.left - excessPx) || (left >= own.right && left < own.right + excessPx));
+  return excessPx > 0 && drawn.some(isBeside);
 }
 
 function requestErrorLabel(frame: TimelineFrame, drawn: DrawnBar, error: string, needsName: boolean): void {
