@@ -125,6 +125,11 @@ describe('several changes', () => {
     expect(bar!.text).not.toContain(', so ');
   });
 
+  test('the retry is named between a lost response and its result', async () => {
+    const { bar } = await whatIf('stale-map-trusted', set('redirect', true), lose({ node: 'node-2', to: 'alice' }));
+    expect(bar!.text).toContain('to alice is lost. alice retries, and alice gets the total 15');
+  });
+
   test('no change is named if one has no name', async () => {
     const { bar } = await whatIf('reply-lost', set('timeout', 500_000), crash('shop', 1));
     expect(bar!.text).toMatch(/^alice’s charge now times out/);
