@@ -326,7 +326,7 @@ function expectRequestedChange(before: Draft, after: Draft, gesture: SeededGestu
           ...(gesture.untilUs === undefined ? {} : { untilUs: gesture.untilUs }),
           cut: gesture.cut,
           // lesson-gestures.test.ts checks which cuts get `resend`.
-          ...(cutsReliable(old.world, gesture.cut) && { resend: true }),
+          ...(cutsReliable(old, gesture.cut) && { resend: true }),
         },
       ]);
       break;
