@@ -1,5 +1,6 @@
 /** Splits a Markdown document into sections, and finds its runs and predictions at any depth. */
 import { inlineText, isSpace } from '../../notes/markdown/inline';
+import { isInsertedQuote } from '../../notes/markdown/inserted-quotes';
 import { BLOCK_LANGUAGE } from '../../notes/user/block';
 import type { Block, Inline } from '../../rpc/messages';
 import { sequenceDiagramOf } from './diagram-block';
@@ -38,7 +39,7 @@ export function outlineOf(leaves: readonly Leaf[], pictures: Pictures): Section[
   const start = (title: string, anchors: string[]): void =>
     void sections.push({ title, anchors, content: [], predictions: [] });
   start('', []);
-  for (const leaf of withoutHeadingItems(leaves)) {
+  for (const leaf of withoutHeadingItems(leaves.map(withoutRemarkHeading))) {
     const { block, path } = leaf;
     const { title, content, predictions } = sections.at(-1)!;
     const parsed = parsePrediction(block);
@@ -54,6 +55,13 @@ export function outlineOf(leaves: readonly Leaf[], pictures: Pictures): Section[
     content.push(...[...asked].map((path) => ({ kind: 'link' as const, path, fragment: '' })));
   }
   return sections;
+}
+
+/** A heading in an inserted remark becomes bold text, because it would be the title of the document's later text. */
+function withoutRemarkHeading(leaf: Leaf): Leaf {
+  const { block, path } = leaf;
+  if (block.kind !== 'heading' || !path.some(({ quote }) => quote !== undefined && isInsertedQuote(quote))) return leaf;
+  return { ...leaf, block: { kind: 'paragraph', inline: [{ kind: 'strong', inline: block.inline }] } };
 }
 
 /** A list item that begins with a heading is a section, so its content is not indented. The heading keeps its number. */
