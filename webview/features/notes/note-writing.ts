@@ -149,7 +149,9 @@ export function createNoteEditorController(
     const { draft } = store.view;
     // Only the first response proposes a name, so that the user can clear the field.
     const proposed = target === undefined && draft?.author === '' ? defaults.proposedAuthor : undefined;
-    target = defaults;
+    // The file of a proposed name is in the next response.
+    const { file: _file, ...withoutFile } = defaults;
+    target = proposed === undefined ? defaults : withoutFile;
     isNameProposed ||= proposed !== undefined;
     problem ||= defaults.problem ?? '';
     if (draft !== undefined && (draft.usesDefaultAuthor === true || proposed !== undefined))
