@@ -6,6 +6,7 @@ import { runToEnd } from '../../src/base/job';
 import { summaryMarkdown } from '../../src/notes/course/summary-markdown';
 import type { CardsUpdate, Deck } from '../../src/player/deck';
 import { handoutOf } from '../../src/player/html/handout';
+import type { PictureScene } from '../../src/rpc/picture';
 import type { TextDocument } from './walk/fake/documents';
 import { loadExtension } from './walk/fake/extension';
 import type { Extension } from './walk/fake/extension';
@@ -155,6 +156,19 @@ test('the warning about an unpaired %% is in Present, and other warnings do not 
   expect(window.alerts.map((alert) => alert.split('ddia.md, line 11: A %% is unpaired').length - 1)).toEqual([
     1, 1, 1, 1,
   ]);
+});
+
+test('each export reports an ambiguous %% as an error of the note, and writes nothing', async () => {
+  openWindow();
+  await writeNote('reply-lost', 'Anna', 3, 'Public %% draft\n\ndraft %% public');
+  const before = snapshot();
+  await run('present', Uri.file(FOLDER));
+  await run('exportPlayer', { uri: Uri.file(FOLDER), target: uriOf('page.html') });
+  await run('exportNotes', { of: [Uri.file(FOLDER)], form: 'document', target: uriOf('runs.md') });
+  const page = await openLesson();
+  await settled(page.send({ type: 'picture', use: 'copyMermaid', scene: { run: page.run } as PictureScene }));
+  const refusal = expect.stringMatching(/^reply-lost.anna.notes.md, line 7: A %% has no pair in its paragraph/);
+  expect([window.alerts, snapshot()]).toEqual([[refusal, refusal, refusal, refusal], before]);
 });
 
 describe('Refresh', () => {

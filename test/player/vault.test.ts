@@ -74,8 +74,21 @@ test.each([
 ])('%j stops the export at line %d', async (markdown, line) => {
   const advice = String.raw`To hide several paragraphs, put each %% on its own line. For a literal one, write \%%.`;
   await expect(build(markdown)).rejects.toThrow(
-    `a.md, line ${line}: A %% has no pair in its paragraph, so nothing is exported. ${advice}`,
+    `a.md, line ${line}: A %% has no pair in its paragraph, so it is unclear which text it hides. ${advice}`,
   );
+});
+
+test('the error names the unclosed comment that takes the opening delimiter of the next one', async () => {
+  await expect(build('%% TODO\n\ntext\n\na %%secret%% b')).rejects.toThrow(
+    /line 5: .* closes a comment that starts in line 1\.$/,
+  );
+});
+
+test.each(['##', '###'])('the heading %s in a remark is not the title of the text below it', async (level) => {
+  const remark = `> **A · Anna:** Why?\n>\n> ${level} Conclusion\n> <!-- remark A 374ded-451d3a-c8dd96: The whole run -->`;
+  const { deck } = await build(`# Replication\n\n${remark}\n\n${'Text.\n\n'.repeat(30)}`);
+  expect(deck.pages.map(({ title }) => title)).toEqual(deck.pages.map(() => 'Replication'));
+  expect(deck.pages[0]!.html).toContain('<strong>Conclusion</strong>');
 });
 
 test('the export of one chapter names only its own comments', async () => {

@@ -74,7 +74,15 @@ export function withEscapedDelimiters(markdown: string): string {
 /** Throws an `AmbiguousCommentError` for the first ambiguous delimiter. `firstLine` is as in `commentWarnings`. */
 export function checkComments(file: string, notices: readonly CommentNotice[], firstLine = 0): void {
   const ambiguous = notices.find(({ is }) => is === 'ambiguous');
-  if (ambiguous !== undefined) throw new AmbiguousCommentError(commentWarnings(file, [ambiguous], firstLine)[0]);
+  if (ambiguous === undefined) return;
+  const sentences = commentWarnings(file, [ambiguous], firstLine);
+  // An unclosed comment ends at the opening delimiter of the next one, whose closing delimiter then has no pair.
+  const previous = notices.find(
+    ({ is, line, lastLine }) => is === 'comment' && line < lastLine && lastLine === ambiguous.line,
+  );
+  if (previous !== undefined)
+    sentences.push(`The first %% of that line closes a comment that starts in line ${firstLine + previous.line + 1}.`);
+  throw new AmbiguousCommentError(sentences.join(' '));
 }
 
 /** Whether an export includes text that may be meant as a comment. */
@@ -102,7 +110,7 @@ function notice(is: CommentNotice['is'], line: number, lastLine = line): Comment
 }
 
 function noticeText({ is, line, lastLine }: CommentNotice, firstLine: number): string {
-  if (is === 'ambiguous') return `A %% has no pair in its paragraph, so nothing is exported. ${ADVICE}`;
+  if (is === 'ambiguous') return `A %% has no pair in its paragraph, so it is unclear which text it hides. ${ADVICE}`;
   if (is === 'unpaired') return `A %% is unpaired, so it is included as text. ${ADVICE}`;
   if (is === 'code') return 'A %%comment%% is included, because indentation or a backtick makes it code.';
   const omitted = 'An Obsidian comment (%%) is omitted.';

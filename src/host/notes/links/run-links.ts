@@ -6,6 +6,7 @@ import { Disposable, DocumentLink, Range, Uri, commands, env, languages, window 
 import type { TextDocument } from 'vscode';
 import { isScenarioFile } from '../../../base/files/scenario-file';
 import { explainedOf } from '../../../trace/span-report/explained';
+import { reportingRefusal } from '../../export/refusal';
 import type { Host } from '../../host';
 import { linkedFile, nameInLink } from '../../documents/run-address';
 import { isRunLink } from '../../../notes/user/run-link';
@@ -30,7 +31,9 @@ export function registerRunLinks(host: Host): Disposable {
         : false;
     }),
     commands.registerCommand('faultline.copyLink', (argument: unknown) => copy(host, argument, false)),
-    commands.registerCommand('faultline.copyMarkdown', (argument: unknown) => copy(host, argument, true)),
+    commands.registerCommand('faultline.copyMarkdown', (argument: unknown) =>
+      reportingRefusal(host, copy(host, argument, true)),
+    ),
     languages.registerDocumentLinkProvider(MARKDOWN, { provideDocumentLinks: linksIn }),
   );
 }

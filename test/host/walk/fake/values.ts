@@ -1,6 +1,8 @@
 /** The classes of the `vscode` module that the extension uses for scenarios and notes. */
 import { posix } from 'node:path';
 
+export class CancellationError extends Error {}
+
 export class Uri {
   readonly authority = '';
   readonly query = '';
