@@ -1,6 +1,6 @@
 # The first three requests of seven-latencies.
 faultline: 1
-title: "Round-trip time: one response takes ten times as long"
+title: "Round-trip time: one request takes ten times as long"
 about: alice sends three requests with a timeout of 100 ms, over a network with unbounded delay. Their round trips take 61, 309 and 32 ms.
 topics: [unbounded delay, round-trip time, timeout]
 model: round-trips
