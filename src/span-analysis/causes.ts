@@ -3,7 +3,7 @@
  *
  * - The span is a call, and it received the response of its failed server.
  * - Its error repeats the message of the descendant.
- * - It started no new work after the descendant failed, and ended soon after.
+ * - It started no new work after the descendant failed, and ended soon after. Background work is no such evidence.
  */
 import { httpCode, rpcStatus } from '../spans/attributes';
 import { OUTCOME } from '../spans/call-outcomes';
@@ -96,7 +96,7 @@ export function causeOf(
     return hasCrashed && outcomes.of[span] !== OUTCOME.unknown && !hasTimedOut(graph, span) ? callee : -1;
   }
   if (callee >= 0 && role[callee] === SPAN_ROLE.server) return -1;
-  const { failed, distances, lastWork } = innerWork(graph, span);
+  const { failed, distances, background, lastWork } = innerWork(graph, span);
   const candidates = failed.filter(isCandidate).sort((a, b) => end[a]! - end[b]!);
   if (candidates.length === 0) return -1;
   const own = errorOf(span);
@@ -129,7 +129,7 @@ export function causeOf(
     const isPlausible = isDefect
       ? own.type !== undefined && own.type === errorOf(each).type
       : !isMiss(spans[each]!) || messageOf(own) === undefined || NOT_FOUND.test(text);
-    return !hasNewWork && end[span]! - end[each]! <= soonNs && isPlausible;
+    return !background.has(each) && !hasNewWork && end[span]! - end[each]! <= soonNs && isPlausible;
   });
   // Of concurrent failures, the first one cancels the others.
   const isSecondary = (each: number): boolean => isMiss(spans[each]!) || isInterruption(spans[each]!);
@@ -149,6 +149,8 @@ interface InnerWork {
   readonly failed: number[];
   /** For each visited span, the number of inner spans around it that succeeded. */
   readonly distances: ReadonlyMap<number, number>;
+  /** The visited spans inside an inner span that outlives the failed span, which therefore did not wait for it. */
+  readonly background: ReadonlySet<number>;
   readonly lastWork: number;
 }
 
@@ -160,12 +162,15 @@ function innerWork(graph: SpanGraph, span: number): InnerWork {
   const { firstChild, children, role, texts, name, start, end } = graph;
   const failed: number[] = [];
   const distances = new Map<number, number>();
+  const background = new Set<number>();
   let lastWork = -1;
   const maxHookNs = Math.min(MAX_HOOK_NS, (end[span]! - start[span]!) * MAX_HOOK_SHARE);
   const stack = [span];
   for (let outer = stack.pop(); outer !== undefined; outer = stack.pop()) {
+    const isBackground = background.has(outer) || end[outer]! > end[span]! + TOLERANCE_NS;
     for (let at = firstChild[outer]!; at < firstChild[outer + 1]!; at++) {
       const child = children[at]!;
+      if (isBackground) background.add(child);
       if (role[child] === SPAN_ROLE.consumer || hasFlag(graph, child, SPAN_FLAG.follows)) continue;
       const isInner = role[child] === SPAN_ROLE.internal && !hasFlag(graph, child, SPAN_FLAG.query);
       const hasFailed = hasFlag(graph, child, SPAN_FLAG.failed);
@@ -181,7 +186,7 @@ function innerWork(graph: SpanGraph, span: number): InnerWork {
       if (!isCleanup && (lastWork < 0 || start[child]! > start[lastWork]!)) lastWork = child;
     }
   }
-  return { failed, distances, lastWork };
+  return { failed, distances, background, lastWork };
 }
 
 /** Returns whether an error repeats the message of an inner one. */

@@ -46,3 +46,15 @@ it('does not attribute the cancelled calls to several peers to the first', () =>
   ]);
   expect(findings).toEqual([expect.stringMatching(/^web cancelled 2 calls to load after /)]);
 });
+
+it('does not blame an error in background work that happens to end with the request', () => {
+  const { findings } = told([
+    { ...ROOT, ms: [0, 44], failed: true },
+    call('load', 28, 40, { failed: true, message: 'no such table' }),
+    call('undo', 40.5, 43.5),
+    { on: 'web', name: 'prefetch', ms: [20, 90], parent: 0 },
+    call('get', 41, 43, { peer: 'cache', parent: 3, failed: true, message: 'connection refused' }),
+  ]);
+  expect(findings[0]).toContain('no such table');
+  expect(findings.join()).not.toContain('propagated');
+});
