@@ -159,6 +159,18 @@ describe('the lanes', () => {
     expect(mermaidOf(open(JSON.stringify(file)).trace)).toMatch(/as browser.*\n.* as proxy.*\n.* as cart/);
   });
 
+  it('have a shared database after its last caller', () => {
+    const trace = traceOfSpans([
+      ROOT,
+      call('read', 1, 2),
+      call('charge', 10, 50, { peer: 'pay' }),
+      { on: 'pay', kind: 'server', name: 'charge', ms: [11, 49], parent: 2 },
+      call('insert', 20, 30, { on: 'pay', parent: 3 }),
+      call('send', 60, 70, { peer: 'mail' }),
+    ]);
+    expect(mermaidOf(trace)).toMatch(/as web\n.* as pay\n.* as db.*\n.* as mail/);
+  });
+
   it('follow the calls, and not the order of the file', () => {
     const trace = traceOfSpans([ROOT, call('b', 5, 6, { peer: 'mail' }), call('a', 1, 2, { peer: 'store' })]);
     expect(mermaidOf(trace)).toMatch(/as web\n.* as store.*\n.* as mail/);

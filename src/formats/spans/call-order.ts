@@ -30,7 +30,26 @@ export function lanesInCallOrder(linked: LinkedSpans, messages: readonly Message
     }
     for (const each of callers.reverse()) ordered.push(each);
   }
-  return ordered;
+  // Background work does not move a lane of the request.
+  const requests = messages.filter(
+    ({ from, to, isReply }) => !isReply && from >= 0 && to >= 0 && isBackground[from]! <= isBackground[to]!,
+  );
+  return withStoresAfterCallers(linked, requests, ordered);
+}
+
+/** Moves each inferred lane that calls no other behind its last caller, so that the calls between them do not cross it. */
+function withStoresAfterCallers({ lanes }: LinkedSpans, requests: readonly Message[], ordered: number[]): number[] {
+  const position = new Int32Array(ordered.length);
+  for (const [index, lane] of ordered.entries()) position[lane] = index;
+  const lastCaller = new Int32Array(ordered.length).fill(-1);
+  const isCaller = new Uint8Array(ordered.length);
+  for (const { from, to } of requests) {
+    isCaller[from] = 1;
+    lastCaller[to] = Math.max(lastCaller[to]!, position[from]!);
+  }
+  const isStore = (lane: number): boolean => lanes.lanes[lane]!.inferred && isCaller[lane] === 0;
+  const rank = (lane: number): number => Math.max(position[lane]!, isStore(lane) ? lastCaller[lane]! + 0.5 : 0);
+  return ordered.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** Returns the corrected time and the sender of each lane's first request. A lane without one has its first span. */
