@@ -146,7 +146,7 @@ function labelInside(frame: TimelineFrame, drawn: DrawnBar): 'name' | 'duration'
       requestFailureLabel(
         frame,
         drawn,
-        needsName ? { name, suffix: ` · ${warning}`, short: warning } : { name: warning },
+        needsName ? { name, suffix: ` · ${warning}`, fallback: warning } : { name: warning },
       );
       if (needsName) return 'name';
     } else {
@@ -168,7 +168,7 @@ function labelInside(frame: TimelineFrame, drawn: DrawnBar): 'name' | 'duration'
 function requestFailureLabel(
   frame: TimelineFrame,
   drawn: DrawnBar,
-  texts: Pick<LabelRequest, 'prefix' | 'name' | 'suffix' | 'short' | 'isQuotation'>,
+  texts: Pick<LabelRequest, 'prefix' | 'name' | 'suffix' | 'fallback' | 'isQuotation'>,
 ): void {
   const { explanation, bars } = frame.timeline;
   frame.labels.request({

@@ -104,6 +104,8 @@ export interface LabelRequest {
   readonly isQuotation?: boolean;
   /** Replaces the text if that has no place, or only one that crosses an arrow. */
   readonly short?: string;
+  /** Replaces the text only if that has no place. */
+  readonly fallback?: string;
   readonly target: Target;
   /** Returns the top left corners that a label of this width may have, best first. */
   places(widthPx: number): readonly Point[];

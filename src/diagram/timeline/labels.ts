@@ -44,7 +44,7 @@ export function createLabelPlacer(): LabelPlacer {
 }
 
 function place(frame: TimelineFrame, request: LabelRequest): void {
-  const { className, prefix = '', name, suffix = '', short, target, isQuotation = false } = request;
+  const { className, prefix = '', name, suffix = '', short, fallback, target, isQuotation = false } = request;
   const fit = (maxPx: number): string =>
     isQuotation ? fitQuotation(frame.ruler, name, maxPx) : frame.ruler.fit(name, maxPx);
   let best: Placement | undefined;
@@ -57,6 +57,7 @@ function place(frame: TimelineFrame, request: LabelRequest): void {
   }
   if (short !== undefined && (best === undefined || best.cost >= 1))
     best = bestPlacement(frame, request, short) ?? best;
+  if (fallback !== undefined) best ??= bestPlacement(frame, request, fallback);
   if (best !== undefined) drawLabel(frame, className, best.text, best.extent, target);
 }
 
