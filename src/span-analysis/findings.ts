@@ -318,5 +318,7 @@ function partiesOf(graph: SpanGraph, calls: readonly number[]): Pick<Finding, 'c
   if (hasFlag(graph, span, SPAN_FLAG.tool) && peer === toolNameOf(spans[span]!.attributes)) return { caller: own };
   const address = addressOf(spans[span]!);
   const hasOneAddress = address !== undefined && calls.every((call) => addressOf(spans[call]!) === address);
-  return { caller: own, callee: (hasOneAddress ? graph.peerLaneName(span) : undefined) ?? peer };
+  const callee = (hasOneAddress ? graph.peerLaneName(span) : undefined) ?? peer;
+  // A database can have the name of its service, which does not make the query a call to that service.
+  return { caller: own, callee: callee === own ? undefined : callee };
 }

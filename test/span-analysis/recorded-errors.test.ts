@@ -32,7 +32,7 @@ it('does not attribute the failures of several peers to the first', () => {
   const failed = { failed: true, message: 'connection refused' };
   const calls = ['east', 'west', 'north'].map((peer, k) => call('load', 10 * k, 10 * k + 5, { peer, ...failed }));
   expect(told([ROOT, ...calls]).findings).toEqual([
-    'The call from web to east load and 2 other operations failed 3 times: “connection refused”.',
+    'The call from web to east load and 2 other operations failed 3 times in total: “connection refused”.',
   ]);
 });
 
@@ -57,4 +57,9 @@ it('does not blame an error in background work that happens to end with the requ
   ]);
   expect(findings[0]).toContain('no such table');
   expect(findings.join()).not.toContain('propagated');
+});
+
+it('does not double the name of a service that its database shares', () => {
+  const { findings } = told([ROOT, call('load', 1, 2, { peer: 'web', failed: true, message: 'no such table' })]);
+  expect(findings).toEqual(['The call from web to load failed: “no such table”.']);
 });

@@ -242,7 +242,7 @@ export function failureOriginText(finding: Omit<FailedCaller, 'status'>): string
 
 function failurePhrase(finding: FailureFinding): FindingPhrase {
   const { spans, status, timedOut, otherNames, propagatedTo } = finding;
-  const count = spans.length > 1 ? ` ${grouped(spans.length)} times` : '';
+  const count = spans.length > 1 ? ` ${grouped(spans.length)} times${otherNames > 0 ? ' in total' : ''}` : '';
   const verb = timedOut ? `timed out${count || ` after ${formatDuration(finding.us)}`}` : `failed${count}`;
   const error = hasOnlyStatus(finding) ? undefined : shortErrorLine(finding);
   const withStatus = status !== undefined && (timedOut || error === undefined) ? ` with status ${status}` : '';
