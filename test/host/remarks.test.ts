@@ -347,6 +347,12 @@ test.each([
   ]);
 });
 
+test('an insertion reports a truncated remark before an omitted comment', async () => {
+  openWindow();
+  await insertLesson([request, 'Kept %%lost%%'], [loss, 'Kept\n\n%% lost']);
+  expect(window.alerts).toEqual([expect.stringMatching(/is truncated.*omits an Obsidian comment/)]);
+});
+
 test('the public notes of other members are offered, but not preselected', async () => {
   const link = `faultline:${REPLY_LOST.path}`;
   openWindow({

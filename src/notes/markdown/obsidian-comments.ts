@@ -25,6 +25,8 @@ const REMARK_NOTICES: Record<CommentNotice['is'], string> = {
   code: 'includes a %%comment%%, because indentation or a backtick makes it code.',
   comment: 'omits an Obsidian comment (%%).',
 };
+/** The results of `remarkNotices`, with the most harmful first. */
+export const REMARK_NOTICE_ORDER: readonly string[] = Object.values(REMARK_NOTICES);
 
 /** `body` is `markdown` with blank front matter, in which `%%` is no delimiter. */
 export function withoutObsidianComments(markdown: string, body = markdown): UncommentedText {

@@ -5,7 +5,7 @@ import { truncatedLine } from '../../base/wording/text';
 import { quoteOf, remarkBody } from '../markdown/inserted-quotes';
 import { parseMarkdown } from '../markdown/markdown';
 import { literalText } from '../markdown/markdown-text';
-import { remarkNotices } from '../markdown/obsidian-comments';
+import { REMARK_NOTICE_ORDER, remarkNotices } from '../markdown/obsidian-comments';
 import type { ReaderNote } from '../user/notes-file';
 import { UNSIGNED, contentOfNote } from './inserted-remarks';
 import { authorKeyOf, formatComment } from './remark-comment';
@@ -54,7 +54,9 @@ export function delimiterWarnings(remarks: readonly Pick<Remark, 'author' | 'tex
         notice,
         `${author === undefined ? 'The unsigned remark' : `The remark by ${author}`} (${location})`,
       );
-  return Array.from(subjects, ([notice, [first, ...others]]) => {
+  // A collapsed notification shows only its first sentence.
+  const byHarm = [...subjects].sort(([a], [b]) => REMARK_NOTICE_ORDER.indexOf(a) - REMARK_NOTICE_ORDER.indexOf(b));
+  return byHarm.map(([notice, [first, ...others]]) => {
     const more = others.length === 0 ? '' : `, like ${countText(others.length, 'other remark')},`;
     return `${first!}${more} ${notice}`;
   });
