@@ -108,7 +108,7 @@ test('the checkbox Private shows no value before its default arrives, which neve
   await page.getByText('saves in reply-lost').waitFor();
   const resume = pauseHost();
   await checkbox.click();
-  expect(await page.locator('#help').innerText()).toMatch(/Enter saves$/);
+  await expect.poll(() => page.locator('#help').innerText()).toMatch(/Enter saves$/);
   resume();
 });
 
