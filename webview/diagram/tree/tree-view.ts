@@ -109,10 +109,10 @@ export function createTreeView(scope: ViewScope, store: Store, find: Find): Time
   function revealFirstHit(model: TreeModel): number | undefined {
     if (!find.open) revealedQuery = '';
     const hasNewHits = find.version !== found?.version;
-    if (!hasNewHits || find.text === revealedQuery) return undefined;
+    if (!hasNewHits || find.searchedText === revealedQuery) return undefined;
     const row = foundRows(model.rows)?.find((each) => each >= 0);
     if (row === undefined) return undefined;
-    revealedQuery = find.text;
+    revealedQuery = find.searchedText;
     model.reveal(row);
     return positionOf(model.rows, model.visible, row);
   }

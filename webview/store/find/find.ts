@@ -15,6 +15,8 @@ import { MAX_QUERIES } from '../view/view-state';
 export interface Find {
   readonly open: boolean;
   readonly text: string;
+  /** The query to which the matches belong. It lags behind `text` while the user types. */
+  readonly searchedText: string;
   /** Syntax errors, and names that do not occur in the trace. */
   readonly problems: readonly FindProblem[];
   /** True if there is a valid, non-empty query. */
@@ -62,6 +64,7 @@ export function createFind(
   });
   const filter = createFindFilter(store, hits);
   let open = store.view.findOpen;
+  let searchedText = query.text;
   let active = false;
   let searched = 0;
   let done = true;
@@ -98,6 +101,9 @@ export function createFind(
     },
     get text() {
       return query.text;
+    },
+    get searchedText() {
+      return searchedText;
     },
     get problems() {
       return query.problems;
@@ -176,6 +182,7 @@ export function createFind(
     clearTimeout(timer);
     timer = undefined;
     reset();
+    searchedText = query.text;
     const { run } = store;
     if (run === undefined || (!open && !filter.on)) return notifyListeners();
     query.fetchVocabulary(run);

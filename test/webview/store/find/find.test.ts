@@ -89,6 +89,18 @@ test('debounces input, fetches hits in pages and wraps around when navigating', 
   expect(steps).toEqual([7, 8, 14, 15, 7, 15]);
 });
 
+test('attributes the hits to their own query while the next one is debounced', async () => {
+  const { find, show } = setUp();
+  show(1, trace);
+  find.show();
+  find.setText('type:Reply');
+  await settled();
+  find.setText('is:violation');
+  expect([find.searchedText, hitsOf(find)]).toEqual(['type:Reply', REPLIES]);
+  await settled();
+  expect([find.searchedText, hitsOf(find)]).toEqual(['is:violation', [13]]);
+});
+
 test('defers navigation until the first hit is found', async () => {
   const { store, find, show } = setUp();
   show(1, trace);
