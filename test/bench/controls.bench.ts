@@ -53,6 +53,8 @@ async function measureScenario(workbench: Workbench, id: string, path: string): 
       await waitForControls(view);
     }
   }
+  // The choice of diagram also applies to the next scenario.
+  await workbench.execute(DIAGRAMS['space-time']);
   return figures;
 }
 
