@@ -34,6 +34,8 @@ async function measureScenario(workbench: Workbench, id: string, path: string): 
   await workbench.execute('workbench.action.closeAllEditors');
   await workbench.execute('faultline.openPlace', { uri: path.replace('media', 'faultline:'), place: '' });
   const view = await workbench.webview('.next');
+  // A scenario opens in the diagram that the previous one had.
+  await workbench.execute(DIAGRAMS['space-time']);
   // A lesson shows its controls only at its ending.
   await view.locator('.view:visible, .panels.alone:visible').first().focus();
   await workbench.execute('faultline.last');
@@ -53,8 +55,6 @@ async function measureScenario(workbench: Workbench, id: string, path: string): 
       await waitForControls(view);
     }
   }
-  // The choice of diagram also applies to the next scenario.
-  await workbench.execute(DIAGRAMS['space-time']);
   return figures;
 }
 
