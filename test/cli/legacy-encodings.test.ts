@@ -46,6 +46,40 @@ test.each(['stray/a.log', 'stray'])('the log %s with stray bytes opens with one 
   expect(out).toContain('# The trace is incomplete. Some bytes are not UTF-8');
 });
 
+const spanOf = (service: string, id: string, parentId?: string): object => ({
+  traceId: 'a1',
+  id,
+  parentId,
+  name: 'get',
+  timestamp: 1_700_000_000_000_000,
+  duration: 1000,
+  localEndpoint: { serviceName: service },
+});
+const TWO_NAMES = {
+  'names.trace.jsonl': [
+    { faultline: 1, nodes: [{ id: 'узел' }, { id: 'банк' }] },
+    { i: 0, t: 0, node: 'узел', kind: 'send', msg: 1, to: 'банк', type: 'Pay' },
+    { i: 1, t: 5, node: 'банк', kind: 'deliver', msg: 1, from: 'узел', type: 'Pay' },
+  ]
+    .map((line) => `${JSON.stringify(line)}\n`)
+    .join(''),
+  'names.json': JSON.stringify([spanOf('узел', 'b1'), spanOf('банк', 'b2', 'b1')]),
+  'names.mmd': 'sequenceDiagram\n  узел->>банк: pay\n',
+  'names.log': 'узел {"узел":1}\nsend\nбанк {"узел":1,"банк":1}\nreceive\n',
+};
+
+test.each(Object.entries(TWO_NAMES))('%s is refused if two names would share a lane', async (name, text) => {
+  const whole = await faultline('convert', file(name, text), '--to', 'text');
+  expect([whole.status, whole.out.includes('узел'), whole.out.includes('банк')]).toEqual([0, true, true]);
+  const { status, out, err } = await faultline('convert', file(name, legacyBytes(text)), '--to', 'text');
+  expect([status, out, err]).toEqual([2, '', expect.stringContaining('is not in UTF-8. Save it as UTF-8')]);
+});
+
+test('a name may have a replacement character in a file in UTF-8', async () => {
+  const diagram = file('replaced.mmd', 'sequenceDiagram\n  a\uFFFD->>b: pay\n');
+  expect((await faultline('convert', diagram, '--to', 'text')).status).toBe(0);
+});
+
 test.each(['wide/a.log', 'wide'])('the log %s in UTF-16 without a byte order mark is refused', async (input) => {
   file('wide/a.log', utf16(LOG));
   const { status, err } = await faultline('convert', input, '--to', 'text');

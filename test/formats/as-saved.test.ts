@@ -57,14 +57,14 @@ describe('parses like the canonical trace', () => {
     });
   }
 
-  it('in windows-1252, wholly or in some lines, with a note', () => {
+  it('but not in windows-1252, wholly or in some lines, because a name has an undecoded letter', () => {
     for (const file of [
       latin(CLEAN),
       new Uint8Array([...Buffer.from(`${LINES.slice(0, 3).join('\n')}\n`), ...latin(LINES.slice(3).join('\n'))]),
     ]) {
       const reader = read(file, 5);
-      expect(serialize(reader)).toContain('B\uFFFDr');
-      expect(reader.missing).toContainEqual(expect.stringContaining('Some bytes are not UTF-8'));
+      expect(reader.trace.length).toBe(0);
+      expect(reader.problems).toMatchObject([{ severity: 'error', message: expect.stringContaining('not in UTF-8') }]);
     }
   });
 
