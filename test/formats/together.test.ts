@@ -64,11 +64,14 @@ function generateRequests(seed: number): StoreRequest[] {
   });
 }
 
+/** Two tied calls are drawn in the wrong order, which moves a response by more than 1 ms. */
+const TIED_RESPONSE_SEED = 421_261;
+
 test(
   'each request keeps its order, and any two arrows without a mark are in their true order',
   { tags: 'slow' },
   () => {
-    for (const seed of freshSeeds(4000, 100)) {
+    for (const seed of [TIED_RESPONSE_SEED, ...freshSeeds(4000, 100)]) {
       const requests = generateRequests(seed);
       const arrows = arrowsOf(draw(requests), requests);
       const sharesRedis =

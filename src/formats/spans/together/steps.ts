@@ -79,7 +79,7 @@ export function togetherSteps(
 
   /** Neither their times nor the export orders two short calls of a request that different libraries have recorded. */
   function tiedCall(action: Action): Action | undefined {
-    if (action.subject !== 'call' || action.isEnd || !isShort(recorded[action.span]!)) return undefined;
+    if (action.subject !== 'call' || !isShort(recorded[action.span]!)) return undefined;
     const hasSameStart = (other: number): boolean =>
       spans.lane[other] === spans.lane[action.span] && recorded[other]!.start === recorded[action.span]!.start;
     const isTied = (other: number): boolean =>
