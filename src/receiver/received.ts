@@ -143,12 +143,9 @@ export function createLiveTraces(
     const isHeld = held !== undefined && !newest.includes(held.at(-1)!);
     if (!isHeld) drawn = newest;
     if (drawn.length === 0) return undefined;
-    const { evicted } = buffer;
     const shown = new Set(drawn);
     const others = index.all().filter(({ trace }) => !index.isHidden(trace) && !shown.has(trace)).length;
-    const holes: string[] = [];
-    if (evicted.spans + evicted.logs > 0)
-      holes.push(`The oldest traces were dropped to make room: ${recordsText(evicted)}.`);
+    const holes = [evictionText() ?? []].flat();
     if (rejectedRecords > 0) holes.push(rejectedText(rejectedRecords));
     if (isHeld) holes.push('Newer traces are not shown while you look at these. Go to the last event to see them.');
     else if (others > 0)
@@ -195,11 +192,16 @@ export function createLiveTraces(
       case 'overlaps':
         return findOverlaps(explained, request, index.all());
       case 'export':
-        return exportTraces(
-          request.scope === 'selected' && selected ? shownMembers(selected) : [...buffer.traces],
-          origin,
-        );
+        return request.scope === 'selected' && selected
+          ? exportTraces(shownMembers(selected), origin)
+          : { ...exportTraces([...buffer.traces], origin), eviction: evictionText() };
     }
+  }
+
+  function evictionText(): string | undefined {
+    const { evicted } = buffer;
+    if (evicted.spans + evicted.logs === 0) return undefined;
+    return `The oldest traces were dropped to make room: ${recordsText(evicted)}.`;
   }
 
   function answer(request: Query): void {

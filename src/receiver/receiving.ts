@@ -84,6 +84,8 @@ export interface ExportedTraces {
   readonly traces: number;
   readonly spans: number;
   readonly logs: number;
+  /** Says that older traces were evicted, if the export is of all traces. */
+  readonly eviction?: string | undefined;
 }
 
 /** The traces that are offered above the diagram. */

@@ -16,7 +16,12 @@ export async function saveReceived(host: Host, feed: LiveFeed): Promise<void> {
     'OpenTelemetry (OTLP JSON lines)',
   );
   if (to === undefined) return;
-  const { traces, spans, logs } = await window.withProgress(
+  const {
+    traces,
+    spans,
+    logs,
+    eviction = '',
+  } = await window.withProgress(
     { location: ProgressLocation.Notification, title: 'Saving the received traces…' },
     async () => {
       const exported = await feed.export();
@@ -25,7 +30,7 @@ export async function saveReceived(host: Host, feed: LiveFeed): Promise<void> {
     },
   );
   const records = `${countText(spans, 'span')}${logs > 0 ? ` and ${countText(logs, 'log record')}` : ''}`;
-  void window.showInformationMessage(`Saved ${countText(traces, 'trace')} with ${records}.`);
+  void window.showInformationMessage(`Saved ${countText(traces, 'trace')} with ${records}. ${eviction}`.trimEnd());
   if (spans > 0) await openAsDiagram(to);
 }
 
