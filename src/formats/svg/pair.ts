@@ -2,6 +2,7 @@
 import { mapPair } from '../../base/pair';
 import type { Pair } from '../../base/pair';
 import { BOLD_WIDTH_FACTOR } from '../../diagram/frame/ruler';
+import { holesOrLimit } from '../../trace/run-limit';
 import { writeDocument } from './document';
 import { wrapText } from './notes';
 import type { Picture, SvgTheme } from './options';
@@ -29,8 +30,8 @@ const TITLE_SCALE = (16 / 12) * BOLD_WIDTH_FACTOR;
 export function* writePairSvg(sides: Pair<PairedPicture>, theme: SvgTheme | undefined): Generator<string> {
   const isSequence = sides[0].options.view === 'sequence';
   const options = isSequence ? withSharedLanes(withPageWidth(sides)) : yield* pairedOptions(withPageWidth(sides));
-  const left = { ...(yield* layOutPicture(sides[0].trace, options[0])), title: sides[0].title };
-  const right = { ...(yield* layOutPicture(sides[1].trace, options[1])), title: sides[1].title };
+  const left = { ...(yield* layOutPicture(sides[0].trace, options[0])), title: sideTitle(sides[0]) };
+  const right = { ...(yield* layOutPicture(sides[1].trace, options[1])), title: sideTitle(sides[1]) };
   const hasGray = !isSequence && options[1].panels !== true && options[1].paired!.muting.events.size > 0;
   const titles = [left, right].map(({ title, width }) => wrapText(title, (width - 2 * LEFT_PX) / TITLE_SCALE));
   const lineCount = Math.max(titles[0]!.length, titles[1]!.length + (hasGray ? 1 : 0));
@@ -67,4 +68,9 @@ function withPageWidth(sides: Pair<PairedStory>): Pair<PairedStory> {
   const diagramPx = Math.max(MIN_SIDE_PX, GUTTER_PX + Math.max(...laneCounts) * LANE_PX);
   const pagePx = sides[0].options.panels === true ? MAIN_PICTURE_PX : diagramPx;
   return mapPair(sides, ({ trace, options }) => ({ trace, options: { ...options, pagePx, screen: true } }));
+}
+
+/** A side has no subtitle, so its title says if it is incomplete. */
+function sideTitle({ title, trace, options }: PairedPicture): string {
+  return holesOrLimit(trace, options.holes).length === 0 ? title : `${title} (incomplete)`;
 }

@@ -21,7 +21,7 @@ import { reasonWithoutEffect } from './ineffective-faults';
 import { labelWarnings } from './labels';
 import { miscountedSelectors } from './miscounted-selectors';
 import { timedIn } from './timed-fault';
-import { reachesLimit } from './unchecked';
+import { reachesLimit } from '../../trace/run-limit';
 import { unreadClocks } from './unread-clocks';
 
 export interface Unmatched {

@@ -1,5 +1,5 @@
 /** Selects the most important fact about the violations of a run, compared with an earlier run if any. */
-import { reachesLimit } from '../../scenario/run/unchecked';
+import { reachesLimit } from '../../trace/run-limit';
 import type { FaultSpec } from '../../kernel/api/spec';
 import type { FaultEnd } from '../../scenario/run/faults-ended';
 import { milestonesOf } from '../../scenario/run/milestones';

@@ -21,7 +21,7 @@ import { bookFigureLine } from '../../../notes/book/figure-line';
 import { introductionOf } from '../../../scenario/about';
 import { sameOutcomeOf } from '../../../scenario/same-outcome';
 import type { ParsedScenario, Scenario } from '../../../scenario/scenario';
-import { reachesLimit } from '../../../scenario/run/unchecked';
+import { reachesLimit } from '../../../trace/run-limit';
 import { unmatchedProblems } from '../../../scenario/run/unmatched';
 import { pinNote, unmatched } from '../../../notes/user/pins';
 import type { PinWarning } from '../../../notes/user/pins';
