@@ -102,7 +102,9 @@ function* writersLine(selection: Selection): Generator<void, Line | undefined> {
   if (counted.length === 0) return undefined;
   const subject = subjectOf(targets, store);
   const had = counted.every(({ relation }) => relation === 'open-write') ? 'had' : 'may have had';
-  const what = counted.length === 1 ? 'an open write' : 'open writes';
+  const hasLock = counted.some((match) => !hasAccess(match.call, 'write', targets));
+  const [one, many] = hasLock ? ['an open write or lock', 'open writes or locks'] : ['an open write', 'open writes'];
+  const what = counted.length === 1 ? one : many;
   const when = counted.length === during.length ? 'during' : 'before or during';
   const sentence = `${groupedCountText(counted.length, 'other request')} ${had} ${what} on ${subject.name} ${when} this ${verbOf(selection)}.`;
   return {

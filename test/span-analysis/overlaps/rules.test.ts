@@ -67,6 +67,11 @@ it('states the overlap, and no cause', () =>
     ],
   }));
 
+it('does not call a locking read a write', () => {
+  const locker = request('other', 300, TRANSACTION.with(1, ['SELECT * FROM accounts WHERE id = 1 FOR UPDATE', 10, 20]));
+  expect(overlaps(WAITER, locker).lines).toEqual([expect.stringContaining('had an open write or lock on accounts')]);
+});
+
 it('begins the list of a deadlock with a request that wrote, and then waited in another write', () => {
   const transfer = request('transfer', 300, [
     ['BEGIN', 1, 2],
