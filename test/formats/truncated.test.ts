@@ -91,6 +91,28 @@ describe.each(Object.entries(SAMPLES))('%s', (_, sample) => {
   });
 });
 
+it.each([
+  ['console of .NET', 'Resource associated with Act'],
+  ['joined files', '{"resource'],
+])('reports a cut of the %s after “%s”', (name, end) => {
+  const bytes = Buffer.from(SAMPLES[name]!.bytes);
+  expect(statedCause(bytes.subarray(0, bytes.indexOf(end) + end.length))).toMatch(NAMES_CUT);
+});
+
+it('keeps the holes of the input when a log with vector clocks is parsed line by line', () => {
+  const flushed = gzipSync('n1 {"n1":1}\nsends\nn2 {"n1":1, "n2":1}\n', { finishFlush: constants.Z_SYNC_FLUSH });
+  expect(statedCause(flushed)).toMatch(/^The packed file is truncated/);
+});
+
+it('does not call a log with vector clocks incomplete because of its times', () => {
+  const log = Buffer.from(
+    '(?<timestamp>\\d+) (?<host>\\w+) (?<clock>{.*})\\n(?<event>.*)\n\n' +
+      '1700000005000 n1 {"n1":1}\nsends\n1700000001000 n2 {"n1":1, "n2":1}\nreceives\n',
+  );
+  const { missing, holes } = readAll(detectFormat(log)!.read!({}), log);
+  expect([missing, holes]).toEqual([[expect.stringMatching(/^The clock of n2/)], []]);
+});
+
 it('reads a gzip file with several members, and reports a cut in any of them', () => {
   const { bytes: text } = SAMPLES['OTLP lines']!;
   const members = [gzipSync(text.subarray(0, 500)), gzipSync(text.subarray(500))];

@@ -22,7 +22,7 @@ const SECTIONS = new Map<string, Section>([
 /** The status lines have no `Activity.` in some versions, and a space before the colon in others. */
 const PROPERTY = /^(?:Activity\.(\w+) ?|(StatusCode) ?|(StatusDescription|Error) ):\s*(.*)$/;
 /** The first line of the next span, log record or metric. */
-const NEXT_RECORD = /^(?:Activity\.(?:TraceId|Id):|LogRecord\.|Metric Name:|Resource associated with (?!Activity))/;
+const NEXT_RECORD = /^(?:Activity\.(?:TraceId|Id):|LogRecord\.|Metric Name:|Resource associated with (?!Activity)\w+:)/;
 const ENTRY = /^([^\s:]+(?::[^\s:]+)*):(?: (.*))?$/;
 const EVENT = /^(.*) \[([^[\]]*)\]$/;
 const LINK = /^([\da-f]{32}) ([\da-f]{16})$/;

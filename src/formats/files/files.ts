@@ -11,7 +11,7 @@ import { selectPatterns } from '../cluster/rules/select';
 import type { FileHead, Format, ReadOptions, TraceReader } from '../format';
 import { createReader } from '../io/reader';
 import type { ReadContext } from '../io/reader';
-import { QUICK_BYTES, headOfText } from '../io/sniff';
+import { QUICK_BYTES, headOfText, isTruncatedJson } from '../io/sniff';
 import { encodeUtf8 } from '../../base/files/utf8';
 import { withDecoding } from '../io/with-decoding';
 import { fieldRecords } from '../logs/field-records';
@@ -142,6 +142,8 @@ function* selectFiles(
   const requested = requestedFormat(options, registry);
   const formats: (Format | undefined)[] = [];
   for (const file of texts) yield void formats.push(requested ?? registry.detect(headOfText(headText(file))));
+  for (const file of texts.filter((each, n) => formats[n] === undefined && isTruncatedStart(each)))
+    hole(`${file.path} is truncated: it ends inside a JSON value.`);
   const logs = texts.filter((_, n) => isLog(formats[n]) || formats[n]!.isGuess === true);
   const patterns = (requested?.id ?? CLUSTER_LOG) === CLUSTER_LOG ? yield* selectPatterns(logs, userPatterns) : [];
   if (patterns.length === 0 && !formats.some(Boolean) && haveVectorClocks(texts)) formats.fill(registry.byId('shiviz'));
@@ -185,6 +187,12 @@ function omittedText(omitted: readonly StoredFile[]): string {
 
 function headText(file: StoredFile): string {
   return textOf(file, QUICK_BYTES).slice(0, QUICK_BYTES);
+}
+
+/** A JSON file that ends before the keys of its format would pass for a log. */
+function isTruncatedStart(file: StoredFile): boolean {
+  const head = headText(file);
+  return head.length < QUICK_BYTES && isTruncatedJson(head);
 }
 
 /** The log of one node is often not detected on its own. */

@@ -16,7 +16,7 @@ const TIME_FIELDS = ['timestamp', 'time', 'date', 'ts'];
 /**
  * Returns the event times, if the log has any: nanoseconds for ordering, and microseconds since the first for display.
  */
-export function readEventTimes({ events }: LogEvents, { missing }: ShivizContext): LogTimes | undefined {
+export function readEventTimes({ events }: LogEvents, { noteOnTimes }: ShivizContext): LogTimes | undefined {
   const name = TIME_FIELDS.find((field) => events.length > 0 && events[0]!.record.fields[field] !== undefined);
   if (name === undefined) return undefined;
   const timestamps = createTimestamps();
@@ -30,12 +30,12 @@ export function readEventTimes({ events }: LogEvents, { missing }: ShivizContext
   const times = parsed.map((time) => (dated && time !== undefined && time < DATES_FROM_NS ? undefined : time));
   const missingCount = times.filter((time) => time === undefined).length;
   if (missingCount * 2 > events.length) {
-    missing.push('The times of this log can’t be read. Events are shown in order only.');
+    noteOnTimes('The times of this log can’t be read. Events are shown in order only.');
     return undefined;
   }
   if (missingCount > 0) {
     const { line } = events[times.indexOf(undefined)]!.record;
-    missing.push(
+    noteOnTimes(
       missingCount === 1
         ? `The event in line ${line} has no usable time.`
         : `${missingCount} events have no usable time. The first is in line ${line}.`,

@@ -18,11 +18,12 @@ export function* readRecords(
   context: ShivizContext,
 ): Generator<void, readonly LogRecord[]> {
   const { missing } = context;
+  const earlierNotes = missing.length;
   let records =
     matcher === undefined ? undefined : yield* recordsByPattern(text, execution, matcher, maxEvents, context);
   // If an event text contains a host and its clock, the records are interleaved, so parse line by line.
   if (records === undefined || (isDetected && records.some(({ event }) => hasClock(event)))) {
-    missing.length = 0;
+    missing.length = earlierNotes;
     records = yield* recordsOfLines(text, execution, context);
   }
   const named = nameListClocks(records);

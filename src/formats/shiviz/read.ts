@@ -57,9 +57,14 @@ export function createShivizReader(options: ReadOptions = {}, limits: ShivizLimi
   const builder = createTraceBuilder({ title: options.fileName ?? '', source: 'shiviz', timed: false });
   const problems = createProblems();
   const missing: string[] = [];
+  const notesOnTimes = new Set<string>();
   const context: ShivizContext = {
     options,
     missing,
+    noteOnTimes(text) {
+      missing.push(text);
+      notesOnTimes.add(text);
+    },
     error(code, line, column, message, endColumn) {
       problems.add({
         severity: 'error',
@@ -91,7 +96,9 @@ export function createShivizReader(options: ReadOptions = {}, limits: ShivizLimi
       return problems.more;
     },
     missing,
-    holes: missing,
+    get holes() {
+      return missing.filter((text) => !notesOnTimes.has(text));
+    },
     get executions() {
       return labels;
     },
@@ -168,7 +175,7 @@ export function createShivizReader(options: ReadOptions = {}, limits: ShivizLimi
     fraction = 0.8;
     for (const host of logEvents.hosts) builder.node(host);
     const nameOf = (host: number): string => logEvents.hosts[host]!;
-    missing.push(...shiftNotes(shifts, nameOf));
+    for (const note of shiftNotes(shifts, nameOf)) context.noteOnTimes(note);
     builder.describe({
       title: titleOf(chosen, executions, options),
       ...(times === undefined ? {} : { timed: true }),
@@ -183,7 +190,7 @@ export function createShivizReader(options: ReadOptions = {}, limits: ShivizLimi
       edges: rows.edges,
       layout: layout.id,
     };
-    reportMissing(missing, problems.count('clock'), logEvents, order.contradictions, rows);
+    reportMissing(context, problems.count('clock'), logEvents, order.contradictions, rows);
   }
 }
 
@@ -209,7 +216,7 @@ function titleOf(chosen: Execution, executions: readonly Execution[], options: R
 }
 
 function reportMissing(
-  missing: string[],
+  { missing, noteOnTimes }: ShivizContext,
   invalidClocks: number,
   logEvents: LogEvents,
   contradictions: number,
@@ -231,8 +238,7 @@ function reportMissing(
   if (backward > 0) missing.push(`${countText(backward, 'event')} whose clock knows less than the one before it.`);
   if (contradictions > 0)
     missing.push(`Clocks contradict each other at ${countText(contradictions, 'place')}; the order there is a guess.`);
-  if (rows.late > 0)
-    missing.push(`${countText(rows.late, 'event')} with a time before that of the cause; drawn later.`);
+  if (rows.late > 0) noteOnTimes(`${countText(rows.late, 'event')} with a time before that of the cause; drawn later.`);
 }
 
 /** Returns the likelihood that a file with this head is a log with vector clocks. */
