@@ -24,6 +24,7 @@ const TRACES: readonly Trace[] = [
   traceOfSpans([ROOT, LOADS[1]!, LOADS[2]!]),
   // An equal call has arrived before the others.
   traceOfSpans([ROOT, LOADS[2]!, LOADS[0]!, LOADS[1]!]),
+  traceOfSpans([ROOT, { on: 'web', parent: 0, name: 'render', ms: [100, 9900] }, call('a', 200, 1200, { parent: 1 })]),
 ];
 
 function storeOf(view = DEFAULT_VIEW): Store {
@@ -67,6 +68,17 @@ test('opens at the first finding, and a step selects its own spans', async () =>
 test('opens at the step that has the reason, if the failed span has steps inside it', async () => {
   const { caption, current, us } = (await show(storeOf(), 3)).recordingSteps!;
   expect([caption, current, us]).toEqual([expect.stringContaining('fails after 10 s: “the cart is empty”'), 2, 10e6]);
+});
+
+test('opens with the time of an inner span that shares the step of its request', async () => {
+  const steps = (await show(storeOf(), 6)).recordingSteps!;
+  const start = 'web receives the request “GET / › render”.';
+  expect([steps.current, steps.caption]).toEqual([
+    0,
+    `${start} It ends after 10 s. Its own time is 9 s, or 90% of the total time.`,
+  ]);
+  steps.goTo(0);
+  expect(steps.caption).toBe(start);
 });
 
 test('a link to an event overrides the first finding', async () => {

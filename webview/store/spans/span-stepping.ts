@@ -134,6 +134,7 @@ export function createSpanStepping(
       const isPart = isFold
         ? selected.repetition !== undefined
         : operationAt(rows, step.row).rows.includes(selected.row);
+      if (isPart && step.phase === 'start' && selectsInnerTime(rows)) return { row: step.row, phase: 'whole' };
       return isPart ? step : { row: selected.row, phase: 'whole' };
     }
   }
@@ -152,6 +153,12 @@ export function createSpanStepping(
   /** An operation with steps inside it has its reason in the step of its end. */
   function selectsFailure({ explanation }: TreeRows): boolean {
     return explanation.findings[state.spanSelection?.finding ?? -1]?.kind === 'failure';
+  }
+
+  /** The time table can select an inner span that shares the step of its request, whose start tells no time. */
+  function selectsInnerTime({ explanation: { spans } }: TreeRows): boolean {
+    const { row, spans: [span = -1] = [] } = state.spanSelection ?? {};
+    return row !== undefined && spans.outer[span] !== span;
   }
 
   function select(rows: TreeRows, step: SpanStep): void {
