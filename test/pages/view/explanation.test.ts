@@ -1,7 +1,7 @@
 // @module-tag slow
 /** The title and the side area of a span trace. */
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { fixture } from '../../formats/drawn';
 import { sharedStage } from '../harness';
 import type { Stage, View } from '../harness';
@@ -126,4 +126,20 @@ test('shows the error, the source and the attributes of a clicked span without s
   expect(await page.locator('.stack').innerText()).not.toContain('site-packages');
   expect([...(await view.errors()), ...(await view.axe())]).toEqual([]);
   await view.close();
+});
+
+test('the check boxes of the overlapping requests follow the theme', async () => {
+  const view = await open(gunzipSync(fixture('overlaps/deadlock.otlp.jsonl.gz')).toString());
+  onTestFinished(() => view.close());
+  await view.page.locator('.overlap-lines .select').first().click();
+  const box = view.page.locator('.overlaps input').first();
+  for (const [theme, isDark] of [
+    ['dark', true],
+    ['light', false],
+    ['high-contrast', true],
+    ['high-contrast-light', false],
+  ] as const) {
+    await view.setTheme(theme);
+    expect(await box.evaluate((input) => getComputedStyle(input).colorScheme === 'dark'), theme).toBe(isDark);
+  }
 });

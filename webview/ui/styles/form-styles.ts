@@ -38,6 +38,7 @@ export const fieldStyles = css`
     height: 16px;
     margin: 4px 2px;
     accent-color: var(--vscode-focusBorder);
+    color-scheme: var(--checkbox-scheme);
   }
   .problem {
     display: flex;
