@@ -838,6 +838,8 @@ export type ViewMessage =
   | ({ readonly type: 'showExecution' } & ExecutionChoice)
   /** Show one trace of a recording, or draw several together. The first one is the trace that the reader comes from. */
   | { readonly type: 'showTraces'; readonly traces: readonly string[] }
+  /** Draw the requests of a note together, at its step. */
+  | { readonly type: 'showTogetherNote'; readonly note: TogetherNote }
   /** Switch from a whole diagram to an execution that has this event, or back. */
   | { readonly type: 'switchBranches'; readonly run: number; readonly event: number }
   /** Show recorded times corrected to a common clock, or by each lane's own clock. */

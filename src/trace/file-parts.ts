@@ -43,6 +43,11 @@ export function attachFilePart(trace: Trace, part: FilePart): void {
   attached.set(trace, part);
 }
 
+/** Returns the title for a new notes file, or '' if the title of the trace names only some requests of its file. */
+export function fileTitleOf(trace: Trace): string {
+  return spanPartOf(trace)?.reference === undefined ? trace.header.title : '';
+}
+
 /** Returns the reference that a new note or link stores, if it needs one. */
 export function referenceOf(trace: Trace): string | undefined {
   const part = attached.get(trace);
@@ -80,22 +85,23 @@ export function withoutOtherParts<Note extends { readonly part?: string }>(
   return notes.filter(({ part }) => relationTo(trace, part) !== 'other');
 }
 
-/** A note on the diagram of several requests, with their trace IDs. */
+/** A note on the diagram of several requests. `part` is the reference to that diagram, and `pin` its place there. */
 export interface TogetherNote {
-  readonly traces: readonly string[];
+  readonly part: string;
+  readonly pin: string | undefined;
   readonly text: string;
 }
 
 /** Returns the notes on the other diagrams of several requests that have a request of this trace, if there are any. */
 export function togetherNotesOf(
-  notes: readonly { readonly part?: string; readonly text?: string | undefined }[],
+  notes: readonly { readonly part?: string; readonly pin?: string; readonly text?: string | undefined }[],
   trace: Trace,
 ): TogetherNote[] | undefined {
   const own = tracesOfReference(referenceOf(trace));
-  const found = notes.flatMap(({ part, text = '' }) => {
+  const found = notes.flatMap(({ part = '', pin, text = '' }) => {
     const traces = tracesOfReference(part);
     const isShared = traces.length > 1 && traces.some((id) => own.includes(id));
-    return isShared && relationTo(trace, part) === 'other' ? { traces, text } : [];
+    return isShared && relationTo(trace, part) === 'other' ? { part, pin, text } : [];
   });
   return found.length === 0 ? undefined : found;
 }

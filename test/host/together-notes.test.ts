@@ -39,6 +39,7 @@ test('a note and a link belong to the same requests, and the note stays if a tra
   const notesFile = () => [...window.disk.files].find(([path]) => path.endsWith('.notes.md'))?.[1];
   const written = notesFile();
   expect(written).toContain(`(in trace “${PAIR[0]}” with ${PAIR[1]})`);
+  expect(written).toMatch(/^# Notes on \[shop[.\w]*\]\(/);
   const link = (await settled(window.execute('faultline.copyLink', { event: 5 }))) as string;
   const fragment = /#(span=[^\s)]+)/.exec(link)![1]!;
   expect(parseRunLocation(fragment)).toMatchObject({ place: { kind: 'span' }, part: togetherReference(PAIR) });
@@ -49,8 +50,14 @@ test('a note and a link belong to the same requests, and the note stays if a tra
   for (const trace of PAIR) {
     await show([trace]);
     expect(page().notes).toEqual([]);
-    expect(page().togetherNotes).toEqual([{ traces: PAIR, text: 'The lock' }]);
+    expect(page().togetherNotes).toEqual([
+      { part: togetherReference(PAIR), pin: expect.any(String), text: 'The lock' },
+    ]);
+    page().step = 0;
+    await settled(page().send({ type: 'showTogetherNote', note: page().togetherNotes![0]! }));
+    expect([page().notes.length, page().step]).toEqual([1, 5]);
   }
+  await show([PAIR[0]!]);
   await settled(page().send({ type: 'openLink', href: `shop.otlp.jsonl#${fragment}`, base: '' }));
   expect(page().notes).toMatchObject([{ text: 'The lock', event: 5 }]);
   await show(PAIR.toReversed());

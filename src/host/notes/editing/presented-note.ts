@@ -4,6 +4,7 @@ import type { Uri } from 'vscode';
 import { addReaderNote } from '../../../notes/user/edit-notes-file';
 import { noteRuleFor } from '../../../notes/user/event-rule';
 import type { LoadedRun } from '../../../player/environment';
+import { fileTitleOf } from '../../../trace/file-parts';
 import { shownEventCaption } from '../../../trace/story/shown-caption';
 import { cleanAuthor, configuredAuthor, dateFor, rememberAuthor } from '../../documents/note-author';
 import { defaultFoldersOf } from '../../documents/notes-files';
@@ -42,7 +43,7 @@ export async function askForNote(host: Host, uri: Uri, run: LoadedRun, stepEvent
     const place = locationOf(run, event < 0 ? { on: 'whole' } : { on: 'event', event }, noteRuleFor)!;
     const note = { place, caption: headingOf(run, place), text, ...(author && { author, date: dateFor(author) }) };
     const file = textProblem(text) ?? (await targetOfNote(host, uri, author!, undefined, isPrivate));
-    const destination = { run: uri, title: run.trace.header.title, file, isPrivate };
+    const destination = { run: uri, title: fileTitleOf(run.trace), file, isPrivate };
     const problem = await appendNote(host, destination, (notes) => addReaderNote(notes, note));
     if (problem !== undefined) return problem;
     if (isPrivate !== byDefault && kept === undefined) await rememberPrivacy(host, isPrivate);

@@ -4,12 +4,10 @@ import { isOwnNote } from '../../../base/wording/link-note';
 import { memoize } from '../../../base/structures/memoize';
 import type { NoteLocation } from '../../../notes/user/location-heading';
 import { inDateOrder, pinOf } from '../../../notes/user/pins';
-import { find } from '../../../trace/match';
 import { allNotesFiles } from '../../documents/notes-files';
 import { uriAt } from '../../documents/notes-index';
 import type { IndexedFile } from '../../documents/notes-index';
-import { openRun, viewOfPart } from '../../documents/open-run';
-import { pinnedReaderNotes } from '../../documents/pinned-reader-notes';
+import { openRun } from '../../documents/open-run';
 import { workspaceVariants } from '../../documents/variants';
 import type { WorkspaceVariants } from '../../documents/variants';
 import { withPrivateMarks } from '../../documents/private-notes';
@@ -19,6 +17,7 @@ import { byBookOrder, createRunHeads } from '../../export/notebook';
 import type { RunHead } from '../../export/notebook';
 import { storedScenario } from '../../scenario/run/stored-scenario';
 import { splitPart } from '../../../notes/user/part-heading';
+import { goToNote } from './go-to-note';
 
 export interface OwnNote extends RunHead {
   readonly place: NoteLocation;
@@ -59,18 +58,10 @@ export async function ownNotes(host: Host): Promise<OwnNote[]> {
     .sort(byBookOrder);
 }
 
-/** Opens the run of a note at its step. A note without an event in that run is shown in the list of notes. */
+/** Opens the run of a note at its step. */
 export async function openOwnNote(host: Host, { run, place, where, text }: OwnNote): Promise<void> {
   const { part } = splitPart(where);
-  const view = (await openRun(host, run)) ? await viewOfPart(host, run, part) : undefined;
-  if (view?.feed.run === undefined) return;
-  const { trace, notes } = view.feed.run;
-  const { pin } = pinOf(place);
-  const pinned = (await pinnedReaderNotes(run, trace, notes)).find(
-    (note) => note.text === text && note.pin === pin && note.part === part,
-  );
-  const event = pinned?.event ?? (place.at ? find(trace, place.at) : -1);
-  view.send(event < 0 ? { type: 'command', command: 'showNotes' } : { type: 'goTo', event });
+  if (await openRun(host, run)) await goToNote(host, run, { part, pin: pinOf(place).pin, text }, place.at);
 }
 
 async function inlineNotes(
