@@ -111,7 +111,7 @@ function operationsJson({ operations = [] }: Finding) {
 }
 
 function rowJson({ service, name, within, callee, transitTo, us, wait }: TimeRow) {
-  return { service, name, within, callee: callee ?? transitTo, ms: toMs(us), wait };
+  return { service, name, within, callee: callee ?? (transitTo || undefined), ms: toMs(us), wait };
 }
 
 function concurrentJson(rows: readonly ConcurrentRow[], spans: readonly Span[]) {

@@ -74,5 +74,9 @@ export const CONTENTLESS = /^(?:(?:an |internal |server |unknown )*error(?: occu
 /** Messages that an instrumentation or a library writes for any error. */
 export const GENERIC = anyOf(CONTENTLESS, /error of type .* occurred/);
 
+/** The exception types with which Python, Java, Kotlin, .NET and JavaScript cancel a task. */
+export const CANCELLATION_TYPE =
+  /(?:^|[.$])(?:Cancell?edError|(?:Job)?CancellationException|(?:Operation|Task)CanceledException|AbortError)$/;
+
 /** Errors with which a client reports its own cancellation. An aborted connection or transaction is none. */
 export const CANCELLED = /cancel|AbortError|ABORT_ERR|ERR_ABORTED|(?:operation|request) (?:was )?aborted/i;

@@ -5,9 +5,10 @@ import type { LiveRun } from '../../src/host/view/feed';
 import { reportLines } from '../../src/trace/span-report/report';
 import { FOLD } from '../../src/trace/span-report/tree-folds';
 import { labelText, rowLabel } from '../../src/trace/span-report/tree-text';
+import { draw, timelineOf, traceOfSpans, wordsOf } from '../diagram/timeline/drawn';
 import type { SpanSketch } from '../diagram/timeline/drawn';
 import { fixture, open } from '../formats/drawn';
-import { call, told } from './told';
+import { ROOT, call, told } from './told';
 
 const reportOf = (spans: readonly SpanSketch[]): string => reportLines(told(spans).explanation).join('\n');
 const server = (on: string, name: string, ms: [number, number], parent?: number): SpanSketch => ({
@@ -36,6 +37,49 @@ it('the tree names no single callee for a client span with servers in several se
   const several = treeOf([page, cart, server('orders', 'PlaceOrder', [10, 205], 0)]);
   expect(several).toEqual(['browser checkout', 'cart GetCart', 'orders PlaceOrder']);
   expect(treeOf([page, cart, server('cart', 'SaveCart', [10, 205], 0)])[0]).toBe('browser → cart checkout');
+});
+
+it.each(['GetCart', 'PlaceOrder'])('no text names one callee for a call to GetCart and to %s elsewhere', (name) => {
+  const page: SpanSketch = { ...call('checkout', 1, 900), peer: undefined, failed: true, message: 'no address' };
+  const spans = [server('web', 'GET /', [0, 1000]), page, server('cart', 'GetCart', [2, 8], 1)];
+  const several = [...spans, server('orders', name, [10, 205], 1)];
+  const { findings, captions } = told(several);
+  const shown = name === 'GetCart' ? name : 'checkout';
+  expect(findings[0]).toBe(`The call from web to ${shown} failed: “no address”.`);
+  expect(reportOf(several)).toContain(`web on the way to and from several services (${shown})`);
+  expect(captions.filter((caption) => caption.includes('no address')).join()).not.toContain('cart');
+  expect(told(spans).findings[0]).toContain('from web to cart GetCart');
+});
+
+it('a write of a failed call to several services names no single callee', () => {
+  const insert = { 'db.system': 'postgresql', 'db.statement': 'INSERT INTO orders VALUES (1)' };
+  const { findings } = told([
+    server('web', 'GET /', [0, 1000]),
+    { ...call('POST /checkout', 1, 900), peer: undefined, failed: true, message: 'no address' },
+    server('orders', 'POST /orders', [2, 80], 1),
+    call('query', 3, 9, { on: 'orders', parent: 2, attributes: insert }),
+    server('cart', 'POST /cart', [90, 200], 1),
+  ]);
+  expect(findings.filter((text) => text.includes('INSERT'))).toEqual([
+    expect.stringContaining('the call from web to POST /checkout failed'),
+  ]);
+});
+
+it('different queries with one label have different rows, numbered by their first use', () => {
+  const query = (text: string, start: number, end: number): SpanSketch =>
+    call('query', start, end, { attributes: { 'db.system': 'postgresql', 'db.statement': text } });
+  const queries = [
+    query('SELECT * FROM job WHERE owner = 7', 3000, 7000),
+    query('SELECT * FROM job WHERE id = 1', 0, 1000),
+    query('SELECT * FROM job WHERE id = 2', 1000, 3000),
+    query('SELECT * FROM worker WHERE id = 2', 7000, 9000),
+  ];
+  for (const spans of [queries, queries.toReversed()]) {
+    const names = wordsOf(draw(timelineOf(traceOfSpans([ROOT, ...spans])))).filter((text) => text.includes('SELECT'));
+    expect(names).toEqual(['2 × SELECT job (query 1) · 3 s', 'SELECT job (query 2) · 4 s', 'SELECT worker · 2 s']);
+    expect(reportOf([ROOT, ...spans])).toMatch(/job \(query 2\): 4 s.*\n.*job \(query 1\): 3 s.*\n.*worker: 2 s/);
+  }
+  expect(reportOf([ROOT, queries[0]!, query('SELECT id FROM job', 0, 1)])).toContain('SELECT job: 4 s');
 });
 
 it('the tree says that a call without a status was cancelled', () => {

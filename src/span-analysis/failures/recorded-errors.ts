@@ -2,6 +2,7 @@
 import { SLICE } from '../../base/job';
 import { addTo } from '../../base/structures/collections';
 import { errorOfNote, finalException, isErrorNote } from '../../spans/error-notes';
+import { CANCELLATION_TYPE, TIMEOUT } from '../../spans/error-patterns';
 import type { SpanNote } from '../../spans/span';
 import { hasStatus } from '../../spans/span-error';
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
@@ -28,6 +29,7 @@ export interface RecordedErrors {
   /** True if the messages differ in their arguments. */
   readonly isExample: boolean;
   readonly leads: boolean;
+  readonly isHandledCancellation: boolean;
 }
 
 interface ErrorRecord {
@@ -75,6 +77,7 @@ export function* recordedErrorsOf(
       count: Math.max(logCount, group.length - logCount),
       isExample: group.some(({ error }) => textOf(error) !== textOf(example.error)),
       leads: example === lead,
+      isHandledCancellation: group.every((record) => isHandledCancellation(graph, record)),
     };
   });
 }
@@ -99,6 +102,13 @@ function* recordsOf(graph: SpanGraph, { logs }: ErrorSources): Generator<void, E
   }
   for (const [span, notes] of logs) add(span, notes, true);
   return records.sort((a, b) => a.at - b.at || textOf(a.error).localeCompare(textOf(b.error), 'en'));
+}
+
+/** A program cancels a task that it no longer needs, such as a poll. A time limit or an error log is not routine. */
+function isHandledCancellation(graph: SpanGraph, { span, error, isLog }: ErrorRecord): boolean {
+  if (isLog || hasFlag(graph, span, SPAN_FLAG.failed) || hasFlag(graph, graph.root, SPAN_FLAG.failed)) return false;
+  const { type = '', message = '', detail = '' } = error;
+  return (CANCELLATION_TYPE.test(type) || message === 'context canceled') && !TIMEOUT.test(`${message} ${detail}`);
 }
 
 function textOf({ type, message }: SpanError): string {

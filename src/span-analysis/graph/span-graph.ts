@@ -33,7 +33,7 @@ export interface SpanGraph extends Tree, Pick<SpanTable, 'request' | 'outer' | '
   readonly scope: Int32Array;
   /** The first server child of each client span, or -1. */
   readonly server: Int32Array;
-  /** The index in `texts` of the peer of each call or producer, or -1. */
+  /** The index in `texts` of the peer of each call or producer, or -1. A call to several services has none. */
   readonly callee: Int32Array;
   /** Nanoseconds, corrected for clock skew. `end` is never before `start`, and omits the overhang of a late end. */
   readonly start: Float64Array;
@@ -239,16 +239,16 @@ function* columnsOf({ spans, root, ids, lanes, tree, outcomes, clockOffset }: Li
     if (server[i]! >= 0) flags[i]! |= SPAN_FLAG.hasServer;
     // The server half of a span with a shared ID may leave the name to the client half.
     if (server[i]! >= 0 && texts[name[server[i]!]!] === '') name[server[i]!] = internName(spans[i]!);
-    if (!hasQuery) name[i] = server[i]! >= 0 && !hasOtherServer(i) ? name[server[i]!]! : internName(spans[i]!);
+    if (!hasQuery) name[i] = server[i]! >= 0 && !hasOtherServer(i, name) ? name[server[i]!]! : internName(spans[i]!);
   };
-  /** A span that calls several operations, such as a page load, is named after none of them. */
-  const hasOtherServer = (i: number): boolean => {
+  /** A span that calls several operations or services, such as a page load, is named after none of them. */
+  const hasOtherServer = (i: number, column: Uint32Array): boolean => {
     for (let at = firstChild[i]!; at < firstChild[i + 1]!; at++)
-      if (role[children[at]!] === SPAN_ROLE.server && name[children[at]!] !== name[server[i]!]) return true;
+      if (role[children[at]!] === SPAN_ROLE.server && column[children[at]!] !== column[server[i]!]) return true;
     return false;
   };
   const calleeIdOf = (i: number): number => {
-    if (server[i]! >= 0) return service[server[i]!]!;
+    if (server[i]! >= 0) return hasOtherServer(i, service) ? -1 : service[server[i]!]!;
     if (role[i] === SPAN_ROLE.server || (flags[i]! & SPAN_FLAG.poolWait) !== 0) return -1;
     const peer = peerOf(spans[i]!);
     return peer === undefined ? -1 : intern(peer);

@@ -257,11 +257,13 @@ export const WAITS = [undefined, 'queue', 'gap', 'retry'] as const;
 export interface RowKind {
   /** The peer that the spans call, if it recorded no spans for the calls. It is '' for several peers. */
   readonly callee?: string | undefined;
-  /** Set if the time is that of client spans outside their server spans: the service that they call. */
+  /** Set if the time is that of client spans outside their server spans: the service that they call, or '' for several. */
   readonly transitTo?: string | undefined;
   readonly wait?: 'queue' | 'gap' | 'retry' | 'pool' | undefined;
   /** True if the span with the most time has no end, so that the time is an estimate. */
   readonly isUnfinished?: boolean;
+  /** Set if another shown row is a different query with the same label. */
+  readonly queryNumber?: number | undefined;
 }
 
 export interface TimeRow extends RowKind, Named {
@@ -442,6 +444,8 @@ export interface RecordedFinding extends FindingBase, SpanError {
   readonly otherNames: number;
   /** True if the request failed without another reason, so that its report opens with this error. */
   readonly leads: boolean;
+  /** True if the records only say that a task was cancelled, and neither their spans nor the request failed. */
+  readonly isHandledCancellation: boolean;
 }
 
 /** Long waits for a connection of a pool. `us` is the time that they cover. */

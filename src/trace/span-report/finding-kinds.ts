@@ -138,6 +138,7 @@ export function rankOf(finding: Finding): number {
   if (finding.kind === 'recorded' && finding.leads) return -3;
   if (finding.kind === 'failure' && (finding.leads === true || finding.fatal)) return finding.leads === true ? -2 : -1;
   if (finding.kind === 'failure' && finding.cancellation !== undefined) return 6;
+  if (isHandledCancellation(finding)) return 8;
   if (verdictOf(finding) === 'written-twice') return 0;
   return finding.isRecovered === true && finding.kind !== 'retry' ? 4 : FINDING_KINDS[finding.kind].rank;
 }
@@ -146,12 +147,17 @@ export function rankOf(finding: Finding): number {
 export function presentationOf(finding: Finding): Pick<FindingKind, 'status' | 'icon' | 'lesson'> {
   if (finding.kind === 'failure' && finding.cancellation !== undefined)
     return { status: undefined, icon: 'info', lesson: cancellationLesson(finding.cancellation) };
+  if (isHandledCancellation(finding)) return { ...FINDING_KINDS.recorded, status: undefined, icon: 'info' };
   const verdict = verdictOf(finding);
   if (verdict !== undefined && verdict !== 'ran-twice') return { ...FINDING_KINDS.duplicate, status: verdict };
   const kind = FINDING_KINDS[finding.kind];
   if (finding.kind === 'retry' && finding.attempts.at(-1)!.result === 'failed')
     return { ...kind, status: 'exhausted', icon: 'error' };
   return finding.isRecovered === true ? { ...kind, status: verdict ?? 'one-write', icon: 'info' } : kind;
+}
+
+export function isHandledCancellation(finding: Finding): boolean {
+  return finding.kind === 'recorded' && finding.isHandledCancellation;
 }
 
 function cancellationLesson({ responses }: Cancellation): Lesson {

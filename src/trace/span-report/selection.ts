@@ -1,5 +1,6 @@
 /** The spans that a finding or a row of the time table selects. */
 import type { ConcurrentRow, Explanation, Finding, TimeRow } from './explanation';
+import { isHandledCancellation } from './finding-kinds';
 import { isInFocus } from './focus';
 import { operationKey } from './operation';
 
@@ -73,7 +74,7 @@ export function initialSelection(explanation: Explanation): SpanSelection {
 /** Returns false without findings, and if the first one is minor and unrelated spans dominate the request. */
 export function opensOnFinding({ findings, time: [slowest], summary, spans }: Explanation): boolean {
   const [finding] = findings;
-  if (finding === undefined) return false;
+  if (finding === undefined || isHandledCancellation(finding)) return false;
   if (slowest === undefined || !isMinor(finding, findings)) return true;
   if (finding.kind === 'repeated' && finding.us < summary.us * MIN_REPEAT_SHARE) return false;
   if (slowest.us < summary.us * DOMINANT_SHARE || slowest.us <= finding.us) return true;

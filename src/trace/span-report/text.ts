@@ -31,6 +31,7 @@ import { SPAN_FLAG, SPAN_ROLE } from './explanation';
 import { MIN_SHARE } from './time-table';
 import { TRACE_STATUSES, VERDICTS, isNeutral } from './finding-kinds';
 import { operationName, operationText } from './operation';
+import { querySuffix } from './query-numbers';
 import { shortReason } from './short-reason';
 import { unfinishedSpans } from './unfinished';
 
@@ -289,9 +290,10 @@ function failurePhrase(finding: FailureFinding): FindingPhrase {
 function recordedPhrase(finding: RecordedFinding): FindingPhrase {
   const { count, isExample, otherNames } = finding;
   const others = otherNames === 0 ? '' : ` and ${countText(otherNames, 'other operation')}`;
+  const [one, noun] = finding.isHandledCancellation ? ['a cancellation', 'cancellations'] : ['an error', 'errors'];
   const errors = isExample
-    ? `${grouped(count)} errors, for example`
-    : `an error${count > 1 ? ` ${timesText(count)}` : ''}`;
+    ? `${grouped(count)} ${noun}, for example`
+    : `${one}${count > 1 ? ` ${timesText(count)}` : ''}`;
   const error = shortErrorLine(finding);
   return { ...originPhrase(finding), after: `${others} recorded ${errors}${error ? `: ${quoteError(error)}` : ''}.` };
 }
@@ -535,10 +537,12 @@ export function findingText(finding: Finding): string {
 /** Returns the description of a row that follows its service. */
 export function rowName(row: RowKind & Named): string {
   const { callee, transitTo, wait } = row;
-  const shown = `${shownName(row) || 'unnamed'}${row.isUnfinished === true ? ' (unfinished)' : ''}`;
+  const name = `${shownName(row) || 'unnamed'}${querySuffix(row.queryNumber)}`;
+  const shown = `${name}${row.isUnfinished === true ? ' (unfinished)' : ''}`;
   if (wait !== undefined) return `${WAIT_TEXT[wait]} ${shown}`;
   if (callee !== undefined) return `→ ${withOwner(shortName(callee), shown)}`;
-  return transitTo === undefined ? shown : `on the way to and from ${shortName(transitTo)} (${shown})`;
+  if (transitTo === undefined) return shown;
+  return `on the way to and from ${shortName(transitTo) || 'several services'} (${shown})`;
 }
 
 export function rowText(row: RowKind & Named & { readonly service: string }): string {

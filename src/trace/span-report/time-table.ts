@@ -4,6 +4,7 @@ import { SPAN_FLAG, WAITS } from './explanation';
 import type { CriticalPath, SpanTable, TimeRow } from './explanation';
 import { operationKey, operationName, rowOperation, targetOf } from './operation';
 import type { OperationKey } from './operation';
+import { withQueryNumbers } from './query-numbers';
 import { sortSpans } from './sort-spans';
 import { isUnfinished } from './unfinished';
 
@@ -41,11 +42,12 @@ export function* timeTableOf(spans: SpanTable, path: CriticalPath): Generator<vo
     for (let n = from; n < to; n++) addSegment(n);
   });
   const rows = yield* sortSpans([...totals.keys()], (row) => -totals[row]!);
-  const minUs = totals.reduce((sum, us) => sum + us, 0) * MIN_SHARE;
+  const totalUs = totals.reduce((sum, us) => sum + us, 0);
+  const minUs = totalUs * MIN_SHARE;
   const work = rows.filter((row) => WAITS[waits[row]!] !== 'gap');
   const slowest = new Set(work.filter((row, n) => n === 0 || totals[row]! >= minUs));
   const innerRows = innerRowsOf(spans, path);
-  return [...slowest, ...rows.filter((row) => !slowest.has(row))].map((row) => {
+  const table = [...slowest, ...rows.filter((row) => !slowest.has(row))].map((row): TimeRow => {
     const [span, us] = [largest[row]!, totals[row]!];
     const timeRow = timeRowOf(spans, span, us, WAITS[waits[row]!]);
     const inner = waits[row] === 0 ? innerRows.get(operationKey(spans, span)) : undefined;
@@ -54,6 +56,9 @@ export function* timeTableOf(spans: SpanTable, path: CriticalPath): Generator<vo
     const outerUs = parts.reduce((rest, part) => rest - part.us, us);
     return { ...timeRow, parts: [ownRowOf(spans, spans.outer[span]!, Math.max(0, outerUs)), ...parts] };
   });
+  // A report shows only the main rows, and the editor shows the others on request.
+  const mainCount = mainRows(table, totalUs).length;
+  return [...withQueryNumbers(spans, table.slice(0, mainCount)), ...withQueryNumbers(spans, table).slice(mainCount)];
 }
 
 /** Returns the rows with at least `MIN_SHARE` of the total, and at least the first one. */
@@ -71,7 +76,7 @@ export function timeRowOf(spans: SpanTable, span: number, us: number, delay?: Ti
   const wait = delay ?? ((flags[span]! & SPAN_FLAG.poolWait) === 0 ? undefined : 'pool');
   if (wait !== undefined) return { ...entry, wait };
   const target = texts[targetOf(spans, span)]!;
-  if ((flags[span]! & SPAN_FLAG.hasServer) !== 0) return { ...entry, transitTo: target };
+  if ((flags[span]! & SPAN_FLAG.hasServer) !== 0) return { ...entry, transitTo: spans.callee[span]! < 0 ? '' : target };
   return target === entry.service ? entry : { ...entry, callee: target };
 }
 

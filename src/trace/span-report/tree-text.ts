@@ -2,8 +2,8 @@
 import { grouped } from '../../base/wording/count';
 import { formatDuration } from '../../base/wording/duration';
 import { memoize } from '../../base/structures/memoize';
-import { SPAN_FLAG, SPAN_ROLE } from './explanation';
-import type { Explanation, SpanTable } from './explanation';
+import { SPAN_FLAG } from './explanation';
+import type { Explanation } from './explanation';
 import { spanLabel, targetOf } from './operation';
 import { ownName, peerName } from './party-names';
 import { reasonLabels } from './reason-labels';
@@ -149,24 +149,13 @@ function partiesOf({ explanation: { spans }, span, client }: TreeRows, members: 
   const shown = members.map((row) => span[row]!);
   const outer = members.map((row) => (client[row]! < 0 ? span[row]! : client[row]!));
   const own = ownName(spans, shown) || 'unnamed';
-  const isCall = targetOf(spans, shown[0]!) !== spans.service[shown[0]!] && !callsToSeveral(spans).has(shown[0]!);
+  const isCall = targetOf(spans, shown[0]!) !== spans.service[shown[0]!];
   return {
     caller: ownName(spans, outer) || 'unnamed',
     own,
     target: isCall ? peerName(spans, shown) || 'unnamed' : own,
   };
 }
-
-/** The client spans whose servers are in several services, such as a page load. The rows below them name these. */
-const callsToSeveral = memoize(({ length, parent, role, service, callee }: SpanTable): ReadonlySet<number> => {
-  const calls = new Set<number>();
-  for (let span = 0; span < length; span++) {
-    const call = parent[span]!;
-    if (role[span] === SPAN_ROLE.server && role[call] === SPAN_ROLE.client && callee[call] !== service[span])
-      calls.add(call);
-  }
-  return calls;
-}, 1);
 
 function ownFailure(rows: TreeRows, row: number): string {
   if (!hasFailed(rows, row)) return '';

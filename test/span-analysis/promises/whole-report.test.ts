@@ -97,6 +97,35 @@ describe('a recorded error', () => {
     expect(analyze([ok, inner], logs).summary).toMatchObject({ failed: false, status: 'recorded' });
   });
 
+  it.each([
+    ['asyncio.exceptions.CancelledError', ''],
+    ['java.util.concurrent.CancellationException', ''],
+    ['kotlinx.coroutines.JobCancellationException', 'Job was cancelled'],
+    ['System.Threading.Tasks.TaskCanceledException', 'A task was canceled.'],
+    ['AbortError', 'This operation was aborted'],
+    ['*errors.errorString', 'context canceled'],
+  ])('is quoted but is no problem if a successful request handled the cancellation %s', (type, message) => {
+    const explanation = analyze([ok, span('r/poll', 1, 99, { notes: [thrown(99, type, message)] })]);
+    expect(explanation.findings.map(findingText)).toEqual([expect.stringContaining('poll recorded a cancellation: “')]);
+    expect(traceLabel(explanation.summary)).not.toContain('error');
+    expect([explanation.summary.problem, initialSelection(explanation).finding]).toEqual([undefined, undefined]);
+  });
+
+  it.each([
+    ['a time limit', ok, 'TaskCanceledException', 'canceled due to the configured HttpClient.Timeout'],
+    ['an error of the application', ok, 'OrderCancelledError', 'the order was cancelled'],
+    ['a failed request', failed, 'CancelledError', ''],
+  ])('is no handled cancellation with %s', (_, root, type, message) => {
+    const { summary } = analyze([root, span('r/poll', 10, 20, { notes: [thrown(20, type, message)] })]);
+    expect(traceLabel(summary)).toContain('error recorded');
+  });
+
+  it('precedes an earlier handled cancellation', () => {
+    const notes = [thrown(5, 'CancelledError', ''), thrown(15, 'KeyError', 'platinum')];
+    expect(analyze([{ ...ok, notes }]).summary.problem?.kind).toBe('recorded KeyError');
+    expect(findings([{ ...ok, notes }])[0]).toContain('KeyError');
+  });
+
   it('is in the list and the steps of a recording with an error log', () => {
     const { summary } = spanFile(recorded('steps-logged.otlp.jsonl')).traces[0]!;
     expect(traceLabel(summary)).toContain(' · error recorded · ');
