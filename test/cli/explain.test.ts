@@ -116,3 +116,9 @@ it('does not attribute the traces of several files to the first file', async () 
   expect((await run(...names)).err).toContain('a.json and b.json: note: The files have 2 traces');
   expect((await run(...names, '--span', 'abc')).err).toContain('in a.json and b.json');
 });
+
+it('does not say that a write is on no replica if a crashed one has it', async () => {
+  const scenario = 'faultline: 1\nextend: cart-five-writes\nfaults: [{ crash: { node: db, at: 119ms } }]\n';
+  const { out } = await faultline('explain', file('crashed-cart.scenario.yaml', scenario));
+  expect(out).toContain('“tea+rice+figs” was acknowledged, but no running replica has it.');
+});

@@ -123,7 +123,7 @@ const acknowledgedSurvives: Invariant = {
       if (last === undefined || isAtLeast(versionOf(survivingSiblings(view, key)), last.version)) continue;
       return {
         detail: `“${valueOf(last.write)}” was written ok, and no replica has it`,
-        text: `“${valueOf(last.write)}” was acknowledged, but no replica has it`,
+        text: `“${valueOf(last.write)}” was acknowledged, but no running replica has it`,
         events: [last.write.invoke],
       };
     }
