@@ -17,19 +17,19 @@ const STORY = [
   '    Note over phone: [violation] two cars arrive',
 ];
 
-async function openStory() {
+async function openStory(lines: readonly string[] = STORY) {
   const page = await (await sharedBrowser()).newPage({ viewport: { width: 924, height: 600 } });
   onTestFinished(() => page.close());
   const { window, settled } = await lessonWindow('reply-lost');
   const uri = Uri.file(`${FOLDER}/taxi.mmd`);
-  await settled(window.disk.write(uri, STORY.join('\n')));
+  await settled(window.disk.write(uri, lines.join('\n')));
   const document = await window.documents.open(uri);
   await settled(window.execute('vscode.openWith', uri, 'faultline.recording'));
   const inHost = await connectView(page, await openSite(), window);
   const type = (line: number, text: string) =>
     inHost(() => {
       window.textEditor = { document, selection: { active: { line: line - 1 } } };
-      window.documents.edit(document, STORY.toSpliced(line - 1, 0, text).join('\n'));
+      window.documents.edit(document, lines.toSpliced(line - 1, 0, text).join('\n'));
     });
   const textOf = (selector: string) => () => page.locator(selector).first().innerText();
   const save = () => inHost(() => window.documents.save(document));
@@ -85,4 +85,26 @@ test('an unsaved edit is drawn without the file system', async () => {
   await type(4, '    phone->>server: retry');
   await expect.poll(textOf('.where .index')).toBe('Step 3 of 6');
   expect(stat.mock.calls.map(([uri]) => uri.path)).toEqual([]);
+});
+
+test('in a narrow editor, the label of a result on the last lane is whole', async () => {
+  const lanes = ['К1 as Клиент 1', 'Б as Сервис блокировок', 'К2 as Клиент 2', 'Х as Хранилище'];
+  const rounds = Array.from({ length: 5 }, () => ['К1->>Б: взять аренду', 'К2->>Х: запись']).flat();
+  const lines = [
+    ...lanes.map((lane) => `participant ${lane}`),
+    ...rounds,
+    'Note over Х: ✗ файл испорчен',
+    'Note over Б: конец',
+  ];
+  const { page } = await openStory(['sequenceDiagram', ...lines]);
+  await page.locator('.view-segment', { hasText: 'Space-time' }).click();
+  await page.setViewportSize({ width: 400, height: 600 });
+  await page.keyboard.press('End');
+  const overflowPx = (): Promise<number> =>
+    page.locator('.ring-plate').evaluate((plate) => {
+      const view = document.querySelector('.diagram .view')!;
+      return plate.getBoundingClientRect().right - view.getBoundingClientRect().left - view.clientWidth;
+    });
+  await expect.poll(() => page.locator('.split.narrow').count()).toBe(1);
+  await expect.poll(overflowPx).toBeLessThanOrEqual(0);
 });

@@ -18,7 +18,7 @@ import { COST, obstaclesOf } from '../placement/obstacles';
 import type { Obstacles } from '../placement/obstacles';
 import { boxesOf } from '../placement/place';
 import { PAD_X_PX, PAD_Y_PX, placeRingLabel } from '../placement/ring-label';
-import type { RingBounds } from '../placement/ring-label';
+import type { RingBounds, RingLabel } from '../placement/ring-label';
 
 /** The width that the check mark or the cross adds to a plate, and the distance of its centre from the edge. */
 const SIGN_PX = 12;
@@ -26,15 +26,18 @@ const SIGN_X_PX = 8;
 /** In a long story, the plate stays within this distance of its ring on the time axis. */
 const NEAR_PX = 240;
 
-/** Draws the plate and its leader line, and returns the lines of the text. */
-export function drawResult(frame: Frame, ring: RingBounds, obstacles: Obstacles): PlacedLabels {
+/** Draws the plate and its leader line, and returns the lines of the text. `windowPx` is the width of the window. */
+export function drawResult(frame: Frame, ring: RingBounds, obstacles: Obstacles, windowPx: number): PlacedLabels {
   const kind = lookOfSentence(shownSentence(frame.scene)!);
   const look = isRingAtCause(frame) ? `${kind} hollow` : kind;
   const [event, text, sign] = [ringedEvent(frame), resultText(frame.scene), RESULT_SIGNS[kind]];
   const signPx = sign === '' ? 0 : SIGN_PX;
   const label: Label = { key: keyOf(event, PART.result), className: `ring-label ${look}`, text, event };
   avoidOtherStrips(frame, event, obstacles);
-  const position = text === '' ? undefined : placeRingLabel(label, signPx, ring, frame.ruler, obstacles);
+  if (text === '') return [];
+  const placeAmong = (area: Obstacles | undefined): RingLabel | undefined =>
+    area && placeRingLabel(label, signPx, ring, frame.ruler, area);
+  const position = placeAmong(withinWindow(frame, ring, obstacles, windowPx)) ?? placeAmong(obstacles);
   if (position === undefined) return [];
   const { block, shape, leader } = position;
   let shapes = 0;
@@ -58,6 +61,13 @@ export function drawResult(frame: Frame, ring: RingBounds, obstacles: Obstacles)
   frame.obstacles.push({ ...extentOnScreen(frame, { left, top, right, bottom }), isResult: true });
   const textShape = { ...shape, x: shape.x + signPx / 2, halfWidth: block.widthPx / 2, halfHeight: block.heightPx / 2 };
   return boxesOf({ block, shape: textShape, alignment: 'middle' });
+}
+
+/** Narrows the bounds of a story that is wider than its window, if its ring is visible without scrolling. */
+function withinWindow(frame: Frame, ring: RingBounds, obstacles: Obstacles, windowPx: number): Obstacles | undefined {
+  const { bounds } = obstacles;
+  const isCut = frame.whole && !frame.rightward && ring.x < windowPx && windowPx < bounds.right;
+  return isCut && frame.printed === undefined ? { ...obstacles, bounds: { ...bounds, right: windowPx } } : undefined;
 }
 
 /** On the strip of another node, the plate would seem to describe that node. */

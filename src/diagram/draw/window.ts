@@ -284,7 +284,9 @@ function* drawEvents(
     momentsOf(frame.axis) !== undefined && (options.keepsResult === true || options.isUnfinished !== true);
   const labels = story?.placed ?? placeWindowLabels(frame);
   const result =
-    ring && hasResult ? drawResult(frame, ring, story?.obstacles ?? obstaclesNear(frame, ring, labels)) : [];
+    ring && hasResult
+      ? drawResult(frame, ring, story?.obstacles ?? obstaclesNear(frame, ring, labels), options.widthPx)
+      : [];
   const placed = [...labels, ...result];
   yield;
   if (labelPass !== 'place') {
