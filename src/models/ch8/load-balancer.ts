@@ -402,7 +402,7 @@ export const model: Model = {
     Page: { noun: 'response', summary: 'The response to a client’s request.', from: ['server'], to: ['balancer'] },
   },
   operations: {
-    get: { summary: 'A client’s request arrives at the load balancer.', role: 'balancer', args: {} },
+    get: { noun: 'request', summary: 'A client’s request arrives at the load balancer.', role: 'balancer', args: {} },
   },
   // The servers store nothing, so there is no history to check.
   objects: [],

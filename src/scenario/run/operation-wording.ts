@@ -28,22 +28,26 @@ const NOUNS: ReadonlyMap<string, string> = new Map([
   }),
 ]);
 
+interface Named {
+  readonly name: string;
+  /** The model's own noun for the operation. */
+  readonly noun?: string | undefined;
+}
+
 /** Examples: `alice’s write`, `alice’s new write`. */
-export function operationText(
-  { client, name }: { readonly client: string; readonly name: string },
-  adjective?: string,
-): string {
+export function operationText(operation: Named & { readonly client: string }, adjective?: string): string {
+  const { client } = operation;
   const owner = `${nodeText(client)}${client.endsWith('s') ? '’' : '’s'}`;
-  const noun = operationNoun(name);
+  const noun = operationNoun(operation);
   return adjective === undefined ? `${owner} ${noun}` : `${owner} ${adjective} ${noun}`;
 }
 
-export function operationNoun(name: string): string {
-  return NOUNS.get(name) ?? `“${name}” request`;
+export function operationNoun({ name, noun }: Named): string {
+  return noun ?? NOUNS.get(name) ?? `“${name}” request`;
 }
 
 export function isReadOperation(name: string): boolean {
-  return ['read', 'scan', 'query', 'search', 'lookup', 'report'].includes(operationNoun(name));
+  return ['read', 'scan', 'query', 'search', 'lookup', 'report'].includes(operationNoun({ name }));
 }
 
 export function pluralOf(noun: string): string {

@@ -50,8 +50,9 @@ export function diagramWords(changed: Scenario): ChangeWords {
       const trace = traceOf();
       return trace === undefined ? STORED_WORDS.removedFault(fault) : removalText(fault, trace);
     },
-    operations: (items) => (items.length === 1 && invocationText(items[0]!, traceOf())) || operationsText(items),
-    removedOperation: (item) => `${operationsText([item])} is removed`,
+    operations: (items) =>
+      (items.length === 1 && invocationText(items[0]!, traceOf())) || operationsText(changed, items),
+    removedOperation: (item) => `${operationsText(changed, [item])} is removed`,
   };
 }
 
@@ -87,10 +88,10 @@ function invocationText({ client, op, atUs, after }: WorkloadItem, trace: Trace 
 }
 
 /** `bob’s read at 60 ms and bob’s update at 100 ms` */
-function operationsText(items: readonly WorkloadItem[]): string {
+function operationsText({ world: { model } }: Scenario, items: readonly WorkloadItem[]): string {
   const texts = items.map(({ client, op, atUs, after }) => {
     const when = after === undefined ? `at ${formatMoment(atUs)}` : `after ${eventRuleText(after)}`;
-    return `${operationText({ client, name: op })} ${when}`;
+    return `${operationText({ client, name: op, noun: model.operations[op]?.noun })} ${when}`;
   });
   return listText(texts, Infinity);
 }
