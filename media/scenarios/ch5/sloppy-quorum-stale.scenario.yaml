@@ -32,8 +32,6 @@ labels:
   - { sends: Put, where: { hint: null }, say: "Put “{value}”" }
   - { sends: Get, say: Get value }
   - { sends: Put, say: "for {hint}" }
-  - { event: quorum, where: { reached: true }, say: "quorum: {have} of {need}" }
-  - { event: quorum, say: "{have} of {need}" }
   - { timer: silence, say: no quorum }
   - { field: hints, where: { added.length: 1 }, say: hint }
 notes:
@@ -51,7 +49,7 @@ notes:
       events: [{ kind: deliver, type: Put, to: fallback }]
   - at: { kind: return, node: alice }
     see: ch5/quorums#sloppy-quorums-and-hinted-handoff
-    text: The fallback replica’s response completes the quorum, so the write is acknowledged. But only one of the three home replicas has it.
+    text: The fallback replica’s response completes the quorum, with 2 of the 4 contacted replicas. The write is acknowledged, but only one home replica has it.
     highlight:
       phrase: The fallback replica’s response
       votes: [{ at: { kind: quorum, node: alice, reached: true }, voters: [fallback] }]

@@ -19,8 +19,6 @@ expect:
   - violated: replicas-converge
 verdict:
   text: The write quorum includes a fallback replica, so bob’s read quorum doesn’t overlap it.
-labels:
-  - { event: quorum, where: { reached: true }, say: "quorum: {have} of {need}" }
 notes:
   - at: { kind: return, node: alice }
     see: ch5/quorums#sloppy-quorums-and-hinted-handoff

@@ -56,6 +56,7 @@ export interface Show {
    * the step is about another event. For a violation, it is the short form that follows the cause in a step's caption.
    * A rule matches the note of a fault, or the loss of unsynced writes, only if its `where` selects that event.
    * `story` has no effect. Besides the values of a label, `say` and `where` can use:
+   * - `$node`: the node of the event
    * - `$receivers`: for a send, all receivers of its broadcast
    * - `$message`, `$type` and `$sender`: the body, type and sender of the message that the node handles or loses
    * - `$repeated`: whether the node has received an equal message before

@@ -255,6 +255,7 @@ function valuesAt(phrase: Phrase, trace: Trace, i: number): Values {
 }
 
 const CONTEXT_NAMES: ReadonlySet<string> = new Set([
+  '$node',
   '$receivers',
   '$sender',
   '$type',
@@ -274,6 +275,7 @@ const MAX_REPEAT_DISTANCE = 500;
 /** Returns the value of a placeholder for the context of an event. */
 function contextValue(trace: Trace, i: number, name: string): Plain | undefined {
   if (name === '$receivers' || (name === '$sender' && trace.kind[i] === KIND.deliver)) return PEERS;
+  if (name === '$node') return nodeOf(trace, i);
   if (name === '$hasEffect') return i + 1 < trace.length && trace.cause[i + 1] === i;
   const send = handledSend(trace, i);
   if (send < 0) return undefined;

@@ -2,9 +2,12 @@
 /** Checks the messages, votes and clocks in the pictures of the lessons against their traces. */
 import { expect, test } from 'vitest';
 import { arrowText } from '../../../src/diagram/content/labels/arrow-text';
+import { lineOf } from '../../../src/diagram/frame/message-path';
 import { layOutSteps } from '../../../src/formats/svg/steps';
 import { isOnPath } from '../../../src/notes/course/paths';
 import { poseForVisit } from '../../../src/notes/predictions/all';
+import { eventCaption } from '../../../src/trace/labels/caption';
+import { phraseTextOf } from '../../../src/trace/labels/phrases';
 import { storyEvents } from '../../../src/trace/story/story';
 import { KIND, labelOf, nodeOf } from '../../../src/trace/trace';
 import type { EventDetails } from '../../../src/trace/trace';
@@ -23,7 +26,9 @@ test.each(files.map(({ path }) => idOf(path)).filter(isOnPath))('in %s, equal me
   const { trace, frame } = lessonOf(id);
   const labels = new Map<string, Set<string>>();
   for (const send of frame.events.filter((event) => trace.kind[event] === KIND.send)) {
-    const message = JSON.stringify([labelOf(trace, send), (trace.detail(send) as EventDetails['send']).body]);
+    const { body, to } = trace.detail(send) as EventDetails['send'];
+    // A saga sends the same request to each service, but its step at “card” is a payment.
+    const message = JSON.stringify([labelOf(trace, send), body, to === 'card']);
     const { name, suffix } = arrowText(frame, { send, end: trace.partner[send]! });
     labels.set(message, (labels.get(message) ?? new Set<string>()).add(name + suffix));
   }
@@ -36,6 +41,56 @@ test.each([
 ])('in %s, the count rises with each vote', (id, counts) => {
   const texts = lessonOf(id).texts.toSorted((a, b) => a.event - b.event);
   expect(texts.flatMap(({ text }) => /\d of \d/.exec(text)?.[0] ?? [])).toEqual(counts);
+});
+
+test.each([
+  ['sloppy-quorum', ['quorum: 2 of 3', 'quorum: 1 of 2']],
+  ['hinted-handoff', ['quorum: 2 of 3', 'quorum: 1 of 2']],
+  ['sloppy-quorum-stale', ['quorum: 2 of 4', 'quorum: 2 of 3']],
+])('in %s, the second number of a quorum counts its circles', (id, labels) => {
+  const { texts, shapes } = lessonOf(id);
+  const lines = texts.filter(({ classes }) => classes.includes('quorum'));
+  const textOf = (event: number): string => lines.flatMap((line) => (line.event === event ? line.text : [])).join(' ');
+  const quorums = [...new Set(lines.map(({ event }) => event))]
+    .toSorted((a, b) => a - b)
+    .map((event) => ({ event, text: textOf(event) }));
+  expect(quorums.map(({ text }) => text)).toEqual(labels);
+  for (const { event, text } of quorums) {
+    const circles = shapes.filter((shape) => shape.event === event && shape.classes.includes('tick'));
+    expect(circles).toHaveLength(Number(text.at(-1)));
+  }
+});
+
+test('no scenario writes the size of a quorum as the second number of a count', () => {
+  expect(files.filter(({ text }) => text.includes('{have} of {need}')).map(({ path }) => path)).toEqual([]);
+});
+
+test.each(['queue-for-one', 'queue-fills'])('in %s, the drop is clear of the requests that wait', (id) => {
+  const { trace, frame } = lessonOf(id);
+  const loss = trace.kind.indexOf(KIND.lose);
+  const dropped = lineOf(frame, trace.partner[loss]!, loss);
+  const passing = frame.strokes.filter(({ x1, y1, x2, y2 }) => x2 > x1 && y1 < dropped.y1 && y2 > dropped.y2);
+  const gapsPx = passing
+    .filter(({ x2 }) => x2 > dropped.x2)
+    .map(({ x1, y1, x2, y2 }) => x1 + ((x2 - x1) * (dropped.y2 - y1)) / (y2 - y1) - dropped.x2);
+  expect(gapsPx.length).toBeGreaterThan(1);
+  expect(Math.min(...gapsPx)).toBeGreaterThan(10);
+});
+
+test.each([
+  ['saga-seen-between', ['charge alice']],
+  ['saga-ok', ['charge alice', 'charged']],
+  ['saga-no-pivot', ['charge alice', 'charged', 'refund alice']],
+])('in %s, the messages of “card” are about a payment', (id, labels) => {
+  const { trace } = lessonOf(id);
+  const events = Array.from({ length: trace.length }, (_, event) => event);
+  const ofCard = events.filter((event) =>
+    [event, trace.partner[event]!].some((end) => end >= 0 && nodeOf(trace, end) === 'card'),
+  );
+  const sends = ofCard.filter((event) => trace.kind[event] === KIND.send);
+  expect(sends.map((send) => phraseTextOf(trace, send))).toEqual(expect.arrayContaining(labels));
+  const captions = ofCard.map((event) => eventCaption(trace, event));
+  expect(captions.filter((text) => /\bbook(?:s|ing)?\b|capacity/.test(text))).toEqual([]);
 });
 
 test.each([

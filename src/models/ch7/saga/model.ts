@@ -88,6 +88,10 @@ const noNeedlessRefusal: Invariant = {
   },
 };
 
+/** The step of this service is a payment. */
+const CARD = 'card';
+const AT_CARD = { $node: CARD } as const;
+
 export const model: Model = {
   id: 'saga',
   title: 'Saga',
@@ -122,7 +126,7 @@ export const model: Model = {
     service: {
       summary: 'Executes and compensates one step. The order of the services is the order of the steps.',
       icon: 'server',
-      names: ['flight', 'hotel', 'card'],
+      names: ['flight', 'hotel', CARD],
       min: 1,
       max: 12,
       process: service,
@@ -190,12 +194,16 @@ export const model: Model = {
       { event: 'return', where: { f: 'look' }, say: '{result} free' },
       { event: 'return', where: { status: 'ok' }, say: 'trip booked' },
       { event: 'return', where: { status: 'fail' }, say: 'trip cancelled' },
+      { field: 'refused', where: AT_CARD, say: 'cannot charge {refused.last.client}' },
       { field: 'refused', say: 'no capacity for {refused.last.client}' },
       { field: 'log', where: { 'log.last.what': 'end' }, say: 'log: {log.last.step} done', story: true },
       { field: 'log', where: { 'log.last.what': 'turn' }, say: 'log: saga aborted', story: true },
       { field: 'log', where: { 'log.last.what': 'undone' }, say: 'log: {log.last.step} compensated', story: true },
       { timer: 'ask again', say: 'request timed out', story: true },
       { sends: 'Book', say: 'book a trip' },
+      { event: 'send', where: { type: 'Do', to: CARD }, say: 'charge {body.client}' },
+      { event: 'send', where: { type: 'Compensate', to: CARD }, say: 'refund {body.client}' },
+      { sends: 'Done', where: AT_CARD, say: 'charged' },
       { sends: 'Do', say: 'book for {client}' },
       { sends: 'Done', say: 'booked' },
       { sends: 'Compensate', say: 'cancel for {client}' },
@@ -208,6 +216,18 @@ export const model: Model = {
       { event: 'invoke', where: { f: 'look' }, say: 'queries the free capacity of {value.service}' },
       { event: 'return', where: { f: 'look', status: 'ok' }, say: 'reads a free capacity of {result}' },
       { event: 'return', where: { status: 'unknown' }, say: 'does not know the outcome' },
+      { event: 'send', where: { type: 'Do', to: CARD }, say: 'asks {$receivers} to charge {body.client}' },
+      { event: 'send', where: { type: 'Compensate', to: CARD }, say: 'asks {$receivers} to refund {body.client}' },
+      { sends: 'Done', where: AT_CARD, say: 'confirms the payment' },
+      { sends: 'Refused', where: AT_CARD, say: 'refuses the payment' },
+      { field: 'refused', where: AT_CARD, say: 'cannot charge {refused.last.client}' },
+      { field: 'bookings', where: { ...AT_CARD, $type: 'Compensate' }, say: 'refunds {$message.client}' },
+      {
+        field: 'bookings',
+        where: { ...AT_CARD, $repeated: true, refused: [] },
+        say: 'charges {$message.client} again',
+      },
+      { field: 'bookings', where: AT_CARD, say: 'charges {$message.client}' },
       { sends: 'Do', say: 'asks {$receivers} to book for {client}' },
       { sends: 'Compensate', say: 'asks {$receivers} to cancel the booking of {client}' },
       { sends: 'Compensated', say: 'confirms the cancellation' },
