@@ -164,3 +164,8 @@ export function createOrigin(): Origin {
     },
   };
 }
+
+/** In nanoseconds. A span without an end has none. */
+export function durationOf({ start = 0, end = start }: Span): number {
+  return end - start;
+}

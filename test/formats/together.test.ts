@@ -9,7 +9,7 @@ import { writeSvg } from '../../src/formats/svg/write';
 import { detectReader } from '../../src/host/recording/trace-run';
 import { relationTo, togetherReference, tracesOfReference } from '../../src/trace/file-parts';
 import { explainedOf } from '../../src/trace/span-report/explained';
-import { reportMarkdown } from '../../src/trace/span-report/report';
+import { reportLines, reportMarkdown } from '../../src/trace/span-report/report';
 import type { Together } from '../../src/trace/span-report/together';
 import { storyEvents } from '../../src/trace/story/story';
 import type { Trace } from '../../src/trace/trace';
@@ -160,4 +160,20 @@ test('a word of a value of MSET is never shown as a key', () => {
   const trace = draw([5, 9].map((from) => ({ route: 'PUT /a', calls: [{ statement, from, to: from + 2 }] })));
   expect(pictureOf(trace)).toContain('mset user:?, …');
   expect(pictureOf(trace) + JSON.stringify(togetherOf(trace))).not.toMatch(/Ann|Bob|Secret|too/);
+});
+
+test('the report begins with the overlap, from either request, and ends with its limits', () => {
+  const reportOf = (drawn: number[]): string[] =>
+    reportLines(explainedOf(draw(LOCK_WAIT, drawn))!.explanation).filter((line) => line !== '');
+  const [, fact, ...rest] = reportOf([1, 0]);
+  expect(fact).toBe(
+    'The call “UPDATE events” in request 2 (POST /orders) took 605 ms. Request 1 (POST /reindex): SELECT events (locking read) was open for 693 ms, until 500 µs before this call ended.',
+  );
+  expect(rest.slice(-3, -1)).toEqual(['Limits', expect.stringContaining('order unknown')]);
+  expect(reportOf([0, 1])[1]).toBe(fact);
+});
+
+test('requests without an overlap have no such fact', () => {
+  const calls = (from: number): StoreCall[] => [{ statement: 'UPDATE t SET a = 1', from, to: from + 100 }];
+  expect(togetherOf(draw([5, 900].map((from) => ({ route: 'PUT /a', calls: calls(from) })))).facts).toEqual([]);
 });

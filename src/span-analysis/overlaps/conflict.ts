@@ -1,6 +1,7 @@
 /** Decides which kind of conflict the calls of a few requests resemble. */
 import { runToEnd } from '../../base/job';
 import { isConnectionWait } from '../../spans/queues';
+import { durationOf } from '../../spans/span';
 import type { Span } from '../../spans/span';
 import { errorText } from '../../spans/span-error';
 import type { Conflict } from '../../trace/span-report/overlaps';
@@ -20,19 +21,27 @@ const LOCK_TIMEOUT = /lock[ _](?:wait[ _]|request )?time[ -]?out|(?:obtain|acqui
 /** The number of calls of one request that are examined. */
 const MAX_CALLS = 200;
 
+export interface ConflictingCall {
+  readonly conflict: Conflict;
+  /** The longest call with this conflict, in the first request that has one. */
+  readonly span: Span;
+}
+
 /** Each request is given by its spans. Returns undefined if they have no table or key in common at the same time. */
-export function conflictAmong(requests: readonly (readonly Span[])[]): Conflict | undefined {
+export function conflictAmong(requests: readonly (readonly Span[])[]): ConflictingCall | undefined {
   const traces = requests.map((spans): ListedTrace => ({ spans, summary: runToEnd(summarizeTrace(spans)) }));
-  const found = new Set<Conflict | undefined>();
+  const found: ConflictingCall[] = [];
   for (const spans of requests) {
     const calls = spans.filter((span) => isStoreCall(span) && !isConnectionWait(span));
     const isNotable = (span: Span): boolean => span.failed || isWaitingWrite(span);
-    for (const span of [...new Set([...calls.filter(isNotable), ...calls])].slice(0, MAX_CALLS)) {
+    const examined = [...new Set([...calls.filter(isNotable), ...calls])].slice(0, MAX_CALLS);
+    for (const span of examined.sort((a, b) => durationOf(b) - durationOf(a))) {
       const selection = selectionOf(spans, span, traces);
-      if (selection !== undefined) found.add(conflictOf(selection));
+      const conflict = selection && conflictOf(selection);
+      if (conflict !== undefined) found.push({ conflict, span });
     }
   }
-  return CONFLICTS.find((conflict) => found.has(conflict));
+  return found.sort((a, b) => CONFLICTS.indexOf(a.conflict) - CONFLICTS.indexOf(b.conflict))[0];
 }
 
 function conflictOf(selection: Selection): Conflict | undefined {

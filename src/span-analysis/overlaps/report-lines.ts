@@ -3,6 +3,7 @@ import { countText, groupedCountText } from '../../base/wording/count';
 import { MISS } from '../../spans/error-patterns';
 import { START_PRECISION_NS } from '../../spans/link-spans';
 import { isConnectionWait } from '../../spans/queues';
+import { durationOf } from '../../spans/span';
 import type { Span } from '../../spans/span';
 import { errorText, hasFailed } from '../../spans/span-error';
 import { queryOf } from '../../spans/span-name';
@@ -63,10 +64,6 @@ function examinedCalls(spans: readonly Span[], { findings, summary, focus }: Exp
 /** Some drivers record a cache miss or an empty result as an error. */
 function isFailedCall(span: Span): boolean {
   return hasFailed(span) && isStoreCall(span) && !MISS.test(errorText(span) ?? '');
-}
-
-function durationOf({ start = 0, end = start }: Span): number {
-  return end - start;
 }
 
 function kindsOf(span: Span): string[] {

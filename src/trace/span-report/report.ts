@@ -33,6 +33,7 @@ interface Section {
 }
 
 export const MAX_FINDINGS = 50;
+const TOGETHER_SUBJECT = 'The diagram shows the calls of these requests to databases and caches.';
 
 /** `overlaps` replaces the lines about other requests. */
 export function reportLines(explanation: Explanation, overlaps?: readonly string[]): string[] {
@@ -74,7 +75,7 @@ export function titleOf({ summary, together }: Explanation): string {
 
 function factsOf(explanation: Explanation): string[] {
   const { summary, together } = explanation;
-  if (together !== undefined) return togetherLimits(together);
+  if (together !== undefined) return together.facts.length === 0 ? [TOGETHER_SUBJECT] : [together.facts.join(' ')];
   const facts = [`Trace ${summary.trace}`, ...titleFacts(explanation), ...startFacts(summary)].join(' · ');
   const callers = callersOf(explanation).map((span) => qualifiedName(namesOf(explanation.spans, span)));
   const missing = missingText(explanation);
@@ -85,9 +86,14 @@ function factsOf(explanation: Explanation): string[] {
   ];
 }
 
-function requestsSection({ requests }: Together): Section {
-  const items = requests.map((request) => `${request.laneName}: ${requestText(request)} (trace ${request.trace})`);
-  return { heading: 'Requests', items };
+function togetherSections(together: Together): Section[] {
+  const items = together.requests.map(
+    (request) => `${request.laneName}: ${requestText(request)} (trace ${request.trace})`,
+  );
+  return [
+    { heading: 'Requests', items },
+    { heading: 'Limits', items: togetherLimits(together) },
+  ];
 }
 
 function timeItems({ rows, shownCount, totalUs, isConcurrent }: TimeSection): string[] {
@@ -104,7 +110,7 @@ function sectionsOf(
   explanation: Explanation,
   overlaps: readonly string[] = explanation.overlapLines?.map(({ text }) => text) ?? [],
 ): Section[] {
-  if (explanation.together !== undefined) return [requestsSection(explanation.together)];
+  if (explanation.together !== undefined) return togetherSections(explanation.together);
   const { summary, findings, comparison } = explanation;
   const texts = findings.slice(0, MAX_FINDINGS).map(findingText);
   if (findings.length > MAX_FINDINGS) texts.push(`… and ${countText(findings.length - MAX_FINDINGS, 'more finding')}`);

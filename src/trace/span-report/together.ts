@@ -6,6 +6,8 @@ export interface Together {
   readonly reference: string;
   /** In the order of their start. */
   readonly requests: readonly DrawnRequest[];
+  /** The sentences on the call that links the requests, and on what the others did at the same time. */
+  readonly facts: readonly string[];
   readonly steps: readonly TogetherStep[];
   /** Set unless all calls have the times of one clock. */
   readonly hosts: 'different-hosts' | 'unknown-hosts' | undefined;

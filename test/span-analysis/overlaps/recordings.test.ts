@@ -42,7 +42,7 @@ it.each([
     const { spans, listed } = select(traces, id);
     expect(listed.slice(0, 3)).toEqual(expect.arrayContaining(others));
     const drawn = traces.filter(({ summary }) => others.includes(summary.trace.slice(0, 8)));
-    expect(conflictAmong([spans, ...drawn.map((trace) => trace.spans)])).toBe(conflict);
+    expect(conflictAmong([spans, ...drawn.map((trace) => trace.spans)])?.conflict).toBe(conflict);
   }
 });
 

@@ -192,7 +192,7 @@ describe('transactions', () => {
     expect(overlaps(own, other).lines[0]).toContain(
       '1 other request had an open write on accounts before or during this COMMIT.',
     );
-    expect(conflictAmong([own, other])).toBe('serialization');
+    expect(conflictAmong([own, other])?.conflict).toBe('serialization');
   });
 });
 
@@ -263,7 +263,7 @@ describe('the kind of conflict', () => {
     ['wait', failure('canceling statement due to lock timeout')],
     [undefined, failure('integer out of range')],
   ])('is %s for its error', (conflict, options) =>
-    expect(conflictAmong([request('own', 210, [[UPDATE, 100, 101, options]]), other])).toBe(conflict),
+    expect(conflictAmong([request('own', 210, [[UPDATE, 100, 101, options]]), other])?.conflict).toBe(conflict),
   );
 
   it('is absent without an overlap', () =>

@@ -18,6 +18,7 @@ import type { Explained, SpanDetail } from '../../../trace/span-report/explained
 import type { Explanation, SpanTable } from '../../../trace/span-report/explanation';
 import { presentationOf } from '../../../trace/span-report/finding-kinds';
 import { operationText } from '../../../trace/span-report/operation';
+import type { Conflict } from '../../../trace/span-report/overlaps';
 import { togetherTitle } from '../../../trace/span-report/together';
 import type { BackgroundNote, DrawnRequest, Together } from '../../../trace/span-report/together';
 import { KIND, labelOf } from '../../../trace/trace';
@@ -26,6 +27,7 @@ import { mapSpans } from '../map';
 import type { MapOptions } from '../map';
 import { createCallLabels } from './call-labels';
 import { conflictNote } from './conflict-note';
+import { overlapFacts } from './overlap-facts';
 import { GAP_NS, processesOf, sharedCallsOf } from './shared-calls';
 import type { SharedRequest } from './shared-calls';
 import { togetherSteps } from './steps';
@@ -76,12 +78,14 @@ export function* mapTogether(
     after: undefined,
     comparison: undefined,
   };
+  const conflicting = conflictAmong(traces.map((each) => each.spans));
   const together: Together = {
     reference: togetherReference(traces.map(({ summary }) => summary.trace)),
     requests,
+    facts: yield* overlapFacts({ traces, requests, recorded, table }, conflicting?.span),
     steps: togetherSteps(trace, explanation, requests, recorded),
     hosts: hostDoubtOf(shared),
-    background: backgroundOf(traces, explained.explanation),
+    background: backgroundOf(conflicting?.conflict, explained.explanation),
   };
   builder.describe({ title: togetherTitle(together), show: { lanes: laneOrder(trace, requests) } });
   attachExplained(trace, {
@@ -182,8 +186,7 @@ function hostDoubtOf(requests: readonly SharedRequest[]): Together['hosts'] {
   return (['different-hosts', 'unknown-hosts'] as const).find((doubt) => doubts.includes(doubt));
 }
 
-function backgroundOf(traces: readonly ListedTrace[], { findings }: Explanation): BackgroundNote | undefined {
-  const conflict = conflictAmong(traces.map(({ spans }) => spans));
+function backgroundOf(conflict: Conflict | undefined, { findings }: Explanation): BackgroundNote | undefined {
   if (conflict !== undefined) return conflictNote(conflict);
   const poolWait = findings.find(({ kind }) => kind === 'pool');
   if (poolWait === undefined) return undefined;

@@ -22,7 +22,7 @@ interface Action {
   readonly us: number;
 }
 
-const MAX_STATEMENT_CHARS = 120;
+export const MAX_STATEMENT_CHARS = 120;
 const MAX_ERROR_CHARS = 120;
 /** A caption names at most this many calls of other requests, and looks for them among this many steps. */
 const MAX_MEANWHILE = 3;
@@ -149,6 +149,6 @@ function closeMessage(actions: readonly Action[], index: number): Action | undef
   return undefined;
 }
 
-function nameOf({ laneName }: DrawnRequest): string {
+export function nameOf({ laneName }: DrawnRequest): string {
   return laneName.replace(/^r/, 'R');
 }

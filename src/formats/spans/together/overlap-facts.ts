@@ -1,0 +1,48 @@
+/** The sentences that begin the report of several requests. As in the list of a call, they state times and no cause. */
+import { formatDuration } from '../../../base/wording/duration';
+import { truncatedLine } from '../../../base/wording/text';
+import { overlapsOf } from '../../../span-analysis/overlaps/overlaps';
+import type { ListedTrace } from '../../../span-analysis/trace-list';
+import { isConnectionWait } from '../../../spans/queues';
+import { durationOf } from '../../../spans/span';
+import type { Span } from '../../../spans/span';
+import { hasFailed } from '../../../spans/span-error';
+import type { SpanTable } from '../../../trace/span-report/explanation';
+import { spanLabel } from '../../../trace/span-report/operation';
+import { overlapText } from '../../../trace/span-report/overlap-text';
+import type { DrawnRequest } from '../../../trace/span-report/together';
+import { MAX_STATEMENT_CHARS, nameOf } from './steps';
+
+interface Drawn {
+  readonly traces: readonly ListedTrace[];
+  readonly requests: readonly DrawnRequest[];
+  /** The recorded span of each row of `table`. */
+  readonly recorded: readonly Span[];
+  readonly table: SpanTable;
+}
+
+/** Without a conflicting call, the subject is the longest wait for a connection. Returns none without an overlap. */
+export function* overlapFacts(
+  { traces, requests, recorded, table }: Drawn,
+  conflicting: Span | undefined,
+): Generator<void, string[]> {
+  const call = conflicting ?? recorded.filter(isConnectionWait).sort((a, b) => durationOf(b) - durationOf(a))[0];
+  const isCall = ({ trace, id }: Span): boolean => trace === call?.trace && id === call.id;
+  const row = recorded.findIndex(isCall);
+  if (call === undefined || row < 0) return [];
+  const own = requests.find(({ lane }) => lane === table.lane[row])!;
+  const { spans } = traces.find(({ summary }) => summary.trace === own.trace)!;
+  const listed = (yield* overlapsOf(spans, spans.findIndex(isCall), traces))?.requests ?? [];
+  if (listed.length === 0) return [];
+  const us = durationOf(call) / 1000;
+  const subject = isConnectionWait(call)
+    ? 'The wait for a connection'
+    : `The call “${truncatedLine(spanLabel(table, row), MAX_STATEMENT_CHARS)}”`;
+  return [
+    `${subject} in ${own.laneName} (${own.name}) ${hasFailed(call) ? 'failed after' : 'took'} ${formatDuration(us)}.`,
+    ...listed.map((overlap) => {
+      const other = requests.find(({ trace }) => trace === overlap.summary.trace)!;
+      return `${nameOf(other)} (${other.name}): ${overlapText(overlap, us)}`;
+    }),
+  ];
+}
