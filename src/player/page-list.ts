@@ -53,7 +53,7 @@ export interface PageList {
   readonly sources: ReadonlyMap<string, string>;
   /** The run of each page that has an address, by the page's id. */
   readonly runs: ReadonlyMap<string, LoadedRun>;
-  /** The pages of a sequence diagram's further executions, by the id of the page that they follow. */
+  /** The pages of a sequence diagram's further executions, or of several requests, by the id of the page that they follow. */
   readonly furtherExecutions: ReadonlyMap<string, readonly Page[]>;
   /** Makes the page's id unique. */
   add(page: Page): void;
@@ -188,8 +188,8 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
   ): Promise<void> {
     const built: Page[] = [];
     for (const run of runs) {
-      const execution = pageExecutionOf(run.trace)!;
-      const id = uniqueId(`${firstId}-execution-${execution.number}`);
+      const execution = pageExecutionOf(run.trace);
+      const id = uniqueId(execution ? `${firstId}-execution-${execution.number}` : `${firstId}-requests`);
       const page = await environment.complete(runPage(run, { name: id, hasWhatIfs }));
       built.push({ ...page, id, execution, isNested: true });
       addSource(id, address, run);

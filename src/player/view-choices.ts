@@ -26,7 +26,10 @@ export function createViewChoices({ view: deckView = 'space-time' }: Pick<Deck, 
 export function inView(built: BuiltDeck, view: DiagramView | undefined): BuiltDeck {
   if (view === undefined) return built;
   const pages = built.deck.pages.map((page) => ({ ...page, view: undefined }));
-  const kept = view === 'sequence' ? pages.filter(({ timeline }) => timeline !== undefined) : [];
+  const kept =
+    view === 'sequence'
+      ? pages.filter(({ timeline }) => timeline !== undefined && timeline.sequence === undefined)
+      : [];
   const warnings = kept.map(
     ({ title }) => `Page “${title}”: The player shows a span trace only as a timeline or a tree.`,
   );

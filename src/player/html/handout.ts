@@ -347,13 +347,10 @@ function blockHtml(name: string, block: FigureBlock | undefined, widthPx: number
   return block === undefined || block.heightPx === 0 ? '' : svgHtml(name, widthPx, block.heightPx, block.draw(0));
 }
 
-function timelineHtml({ isTree, widthPx, heightPx, steps }: TimelineSteps): Html {
-  const picture = svgHtml(
-    isTree ? 'Span tree' : 'Timeline',
-    widthPx,
-    heightPx,
-    `<g class="timeline">${steps[0]!.svg}</g>`,
-  );
+function timelineHtml({ isTree, sequence, widthPx, heightPx, steps }: TimelineSteps): Html {
+  const picture = sequence
+    ? svgHtml('Sequence diagram', widthPx, heightPx, sequence.rows + sequence.heads)
+    : svgHtml(isTree ? 'Span tree' : 'Timeline', widthPx, heightPx, `<g class="timeline">${steps[0]!.svg}</g>`);
   return paragraphHtml(steps[0]!.caption) + picture;
 }
 

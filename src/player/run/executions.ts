@@ -9,7 +9,16 @@ import { shownEventCaption } from '../../trace/story/shown-caption';
 import type { Trace } from '../../trace/trace';
 import type { Page } from '../deck';
 import type { LoadedRun } from '../environment';
-import { filePartOf, relationTo, spanPartOf, traceReference, withoutOtherParts } from '../../trace/file-parts';
+import {
+  filePartOf,
+  relationTo,
+  spanPartOf,
+  togetherNotesOf,
+  togetherPartOf,
+  traceReference,
+  tracesOfReference,
+  withoutOtherParts,
+} from '../../trace/file-parts';
 import { explainedOf } from '../../trace/span-report/explained';
 import { pinReaderNote } from '../../notes/user/pins';
 import { headingWithPart } from '../../notes/user/part-heading';
@@ -59,10 +68,10 @@ export function inSpanTrace(loaded: LoadedRun, reference: string): LoadedRun {
 
 /** Returns a run and the further executions of its diagram that get a page. The first names all others. */
 export function executionsToShow(run: LoadedRun, showsAll: boolean): [LoadedRun, ...LoadedRun[]] {
+  const origin = diagramOriginOf(run.trace);
+  if (origin === undefined && showsAll) return withTogetherDiagrams(run);
   const loaded = withOwnNotes(run, showsAll);
-  const origin = diagramOriginOf(loaded.trace);
-  if (origin === undefined)
-    return [showsAll ? { ...loaded, missing: [...(loaded.missing ?? []), ...omittedParts(loaded.trace)] } : loaded];
+  if (origin === undefined) return [loaded];
   const further: LoadedRun[] = [];
   const omitted: string[] = [];
   let eventCount = loaded.trace.length;
@@ -84,6 +93,22 @@ export function executionsToShow(run: LoadedRun, showsAll: boolean): [LoadedRun,
   ];
 }
 
+/** Returns a recording, and each diagram of several requests that has one of its requests and a note. */
+function withTogetherDiagrams(run: LoadedRun): [LoadedRun, ...LoadedRun[]] {
+  const further: LoadedRun[] = [];
+  let { notes } = run;
+  while (further.length + 1 < MAX_PAGES) {
+    const annotated = notes.find((note) => togetherNotesOf([note], run.trace) !== undefined);
+    if (annotated === undefined) break;
+    const drawn = inSpanTrace({ ...run, notes }, annotated.part!);
+    const isOwn = ({ part }: PinnedNote): boolean => part === annotated.part || relationTo(drawn.trace, part) === 'own';
+    further.push({ ...drawn, notes: drawn.notes.filter(isOwn) });
+    notes = notes.filter((note) => !isOwn(note));
+  }
+  const loaded = withOwnNotes({ ...run, notes }, true);
+  return [{ ...loaded, missing: [...(loaded.missing ?? []), ...omittedParts(run.trace)] }, ...further];
+}
+
 export function pageExecutionOf(trace: Trace): Page['execution'] {
   const origin = diagramOriginOf(trace);
   if (origin?.execution === undefined || origin.diagram.executions.length === 1) return undefined;
@@ -95,7 +120,7 @@ export function pageExecutionOf(trace: Trace): Page['execution'] {
 
 /** Returns a page and those of its further executions, each with its conditions in its title. */
 export function withExecutions(first: Page, further: readonly Page[] = []): Page[] {
-  if (first.execution === undefined) return [first];
+  if (first.execution === undefined) return [first, ...further];
   return [first, ...further].map((page) => ({ ...page, title: `${first.title}: ${page.execution!.conditions}` }));
 }
 
@@ -111,7 +136,9 @@ function withOwnNotes(loaded: LoadedRun, isWholeFile: boolean): LoadedRun {
 
 /** Names the other traces or executions of a file. A trace is named by its id, which reveals nothing of its request. */
 function omittedParts(trace: Trace): string[] {
+  const drawn = tracesOfReference(togetherPartOf(trace));
   const traces = explainedOf(trace)?.others?.flatMap(({ summary }) => {
+    if (drawn.includes(summary.trace)) return [];
     const reference = traceReference(summary.trace);
     return relationTo(trace, reference) === 'other' ? `${reference}${summary.failed ? ' (failed)' : ''}` : [];
   });

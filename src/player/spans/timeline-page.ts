@@ -22,6 +22,7 @@ import { paragraphHtml, reportHtml } from '../html/html';
 import { noteNumberHtml } from '../html/note-html';
 import { currentStepSvg } from './span-pictures';
 import type { SpanPictures, Topic } from './span-pictures';
+import { togetherPictures } from './together-pictures';
 import { treePictures } from './tree-steps';
 
 /** The width at which the labels have 16.5 px in a window of 1,280 px. */
@@ -34,28 +35,40 @@ export function* timelinePage(
   explanation: Explanation,
   allNotes: readonly Note[],
 ): Generator<void, Omit<Page, 'id'>> {
-  const timeline = yield* buildTimeline(trace, trace.header.nodes.length, explanation, false);
   const notes = allNotes.toSorted((a, b) => a.event - b.event);
   const badges = noteBadges(notes.map(({ event }) => ({ event, text: '' })));
   const [title, facts, ...report] = reportLines(explanation);
-  const topics = [{ heading: '', caption: facts! }, ...topicsOf(explanation)];
-  const pictures = yield* prefersTree(timeline)
-    ? treePictures(explanation, topics, badges, PAGE_PX)
-    : timelinePictures(trace, timeline, topics, badges);
   const { term, definition } = criticalPathLegend(explanation);
   const legend = explanation.path.length === 0 ? '' : term + definition;
   const noteHtml = ({ event, html }: Note): string =>
     `<div class="p-note" role="note">${badges.has(event) ? `<p>${noteNumberHtml(badges.get(event)!)}</p>` : ''}${html}</div>`;
+  const numbered = notes.map((note) => ({ ...note, html: noteHtml(note) }));
+  const overview = { heading: '', caption: facts! };
+  const pictures = yield* explanation.together === undefined
+    ? requestPictures(trace, explanation, [overview, ...topicsOf(explanation)], badges)
+    : togetherPictures(trace, explanation.together, overview, numbered, PAGE_PX);
   const { length: findings } = explanation.findings;
   return {
     title: title!,
-    html: notes.map(noteHtml).join('') + reportHtml(report) + paragraphHtml(legend),
+    html: numbered.map(({ html }) => html).join('') + reportHtml(report) + paragraphHtml(legend),
     omissions: [
       ...pictures.omissions,
       findings > MAX_FINDING_STEPS ? `Only the first ${MAX_FINDING_STEPS} of ${findings} findings have a step.` : '',
     ].filter((each) => each !== ''),
     timeline: pictures.timeline,
   };
+}
+
+function* requestPictures(
+  trace: Trace,
+  explanation: Explanation,
+  topics: readonly Topic[],
+  badges: ReadonlyMap<number, string>,
+): Generator<void, SpanPictures> {
+  const timeline = yield* buildTimeline(trace, trace.header.nodes.length, explanation, false);
+  return yield* prefersTree(timeline)
+    ? treePictures(explanation, topics, badges, PAGE_PX)
+    : timelinePictures(trace, timeline, topics, badges);
 }
 
 function* timelinePictures(

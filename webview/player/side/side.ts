@@ -93,9 +93,9 @@ function stepParts(player: Player, page: Page, open: OpenRun): ColumnParts {
 }
 
 export function timelineSide(page: Page, { steps }: TimelineSteps, step: number): TemplateResult {
-  const { heading, caption } = steps[step]!;
+  const { heading, caption, notes = '' } = steps[step]!;
   return html`<aside class="p-side" tabindex="0" aria-label="Step details"><div class="p-words">
     <p class="p-caption ${step === 0 ? 'p-facts' : ''}"><span class="p-time">${heading}</span> <span role="status" aria-label="Caption">${caption}</span></p>
-    ${step === 0 ? html`<div class="p-report">${unsafeHTML(page.html)}</div>${omissionsTemplate(page.omissions)}` : nothing}
+    ${step === 0 ? html`<div class="p-report">${unsafeHTML(page.html)}</div>${omissionsTemplate(page.omissions)}` : unsafeHTML(notes)}
   </div></aside>`;
 }

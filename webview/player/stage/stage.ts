@@ -214,9 +214,18 @@ function scrollBetween(stage: Element, from: ScrollPosition, to: ScrollPosition,
 }
 
 export function timelineStage(timeline: TimelineSteps, step: number, screen: Screen): TemplateResult {
-  const { widthPx, heightPx, steps } = timeline;
+  const { widthPx, heightPx, steps, sequence } = timeline;
   const { svg } = steps[step]!;
   const scale = timelineScale(screen);
+  if (sequence !== undefined) {
+    const { headsPx, heads, rows } = sequence;
+    return html`<div class="p-stage" tabindex="0" role="region" aria-label="Diagram"><div class="p-heads">
+      <svg class="p-picture" width=${widthPx * scale} height=${headsPx * scale} viewBox="0 0 ${widthPx} ${headsPx}">${unsafeSVG(heads)}</svg>
+    </div><svg class="p-picture p-sequence" role="group" aria-label="Sequence diagram" width=${widthPx * scale}
+      height=${(heightPx - headsPx) * scale} viewBox="0 ${headsPx} ${widthPx} ${heightPx - headsPx}">
+      <g>${unsafeSVG(svg)}</g><g>${unsafeSVG(rows)}</g>
+    </svg></div>`;
+  }
   return html`<div class="p-stage p-timeline" tabindex="0" role="region" aria-label="Diagram"><div>
     <svg class="p-picture timeline" role="img" aria-label=${timeline.isTree ? 'Span tree' : 'Timeline'} width=${widthPx * scale}
       height=${heightPx * scale} viewBox="0 0 ${widthPx} ${heightPx}">

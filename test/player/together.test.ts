@@ -1,0 +1,68 @@
+// @module-tag slow
+/** The pages of the diagram of several requests. */
+import { expect, test } from 'vitest';
+import { runToEnd } from '../../src/base/job';
+import { readAll } from '../../src/formats/format';
+import { detectReader } from '../../src/host/recording/trace-run';
+import { parseNotesFile } from '../../src/notes/user/notes-file';
+import { pinReaderNotes } from '../../src/player/workspace/reader-notes';
+import { buildDeck } from '../../src/player/build-deck';
+import { handoutOf } from '../../src/player/html/handout';
+import { togetherReference, traceReference } from '../../src/trace/file-parts';
+import { explainedOf } from '../../src/trace/span-report/explained';
+import { LOCK_WAIT, fileOf, traceIdOf } from '../formats/together-spans';
+import { memoryEnvironment } from './environment';
+
+const FILE = 'shop.otlp.jsonl';
+const referenceTo = (...requests: number[]): string => togetherReference(requests.map(traceIdOf));
+
+function noteOn(part: string, text: string): string {
+  const rule = 'At the first send of `"UPDATE events SET seats = seats - ?"` from `"request 2"` to `"postgresql"`';
+  return `## The update (in ${part}) <!-- ${rule} -->\n\n*— Anna*\n\n${text}\n\n`;
+}
+
+async function exported(part: string, notesFile: string) {
+  const bytes = new TextEncoder().encode(fileOf(LOCK_WAIT));
+  const { trace } = readAll(detectReader(FILE, bytes, { part }).reader!, bytes);
+  const notes = pinReaderNotes(parseNotesFile(notesFile).notes, trace, []);
+  const environment = { ...memoryEnvironment({ [FILE]: '' }), loadRun: async () => ({ trace, notes }) };
+  return { trace, ...(await buildDeck({ files: [FILE] }, environment)) };
+}
+
+test('several requests have their sequence diagram, the steps of the editor, and each note at its step', async () => {
+  const { trace, deck, warnings } = await exported(referenceTo(1, 0), noteOn(referenceTo(1, 0), 'The lock'));
+  const {
+    steps: [overview, ...steps],
+    sequence,
+  } = deck.pages[0]!.timeline!;
+  expect(overview!.caption).toContain('SELECT events (locking read) was open');
+  expect(steps.map(({ caption }) => caption)).toEqual(
+    explainedOf(trace)!.explanation.together!.steps.map(({ caption }) => caption),
+  );
+  const highlights = steps.filter(({ caption }) => /sends|receives/.test(caption)).map(({ svg }) => svg);
+  expect(new Set(highlights.filter((svg) => svg !== '')).size).toBe(8);
+  expect(steps.filter(({ notes }) => notes?.includes('The lock')).map(({ caption }) => caption)).toEqual([
+    expect.stringMatching(/^Request 2 sends “UPDATE events/),
+  ]);
+  expect(sequence!.rows).toMatch(/order unknown[^]*seq-badge-number/);
+  expect(runToEnd(handoutOf(deck))).toContain('Sequence diagram');
+  expect(JSON.stringify(deck)).not.toContain('secret');
+  expect(warnings).toEqual([expect.stringContaining(`Not shown: ${traceReference(traceIdOf(2))}.`)]);
+});
+
+test.each([0, 1])('the export of request %i has a page for each annotated diagram with it', async (request) => {
+  const notes = [
+    noteOn(referenceTo(1, 0), 'First'),
+    noteOn(referenceTo(0, 1), 'Second'),
+    noteOn(referenceTo(1, 0, 2), 'Third'),
+    noteOn(referenceTo(1 - request, 2), 'Elsewhere'),
+  ];
+  const { deck, warnings } = await exported(referenceTo(request), notes.join(''));
+  expect(deck.pages.map(({ html }) => html.match(/First|Second|Third|Elsewhere/g))).toEqual([
+    null,
+    ['First', 'Second'],
+    ['Third'],
+  ]);
+  expect(deck.pages[1]!.timeline!.steps.filter((step) => step.notes?.includes('Second'))).toHaveLength(1);
+  expect(warnings).toContainEqual(expect.stringContaining('Not shown: 1 note on other traces'));
+});
