@@ -1,4 +1,5 @@
 /** The selection, the faults and the time axis of a span trace in the store. */
+import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { parseNotesFile } from '../../../src/notes/user/notes-file';
 import { pinReaderNote } from '../../../src/notes/user/pins';
@@ -25,6 +26,7 @@ const TRACES: readonly Trace[] = [
   // An equal call has arrived before the others.
   traceOfSpans([ROOT, LOADS[2]!, LOADS[0]!, LOADS[1]!]),
   traceOfSpans([ROOT, { on: 'web', parent: 0, name: 'render', ms: [100, 9900] }, call('a', 200, 1200, { parent: 1 })]),
+  open(gunzipSync(fixture('recorded/steps-logged.otlp.jsonl.gz'))).trace,
 ];
 
 function storeOf(view = DEFAULT_VIEW): Store {
@@ -79,6 +81,11 @@ test('opens with the time of an inner span that shares the step of its request',
   ]);
   steps.goTo(0);
   expect(steps.caption).toBe(start);
+});
+
+test('opens with the recorded error, if its span has steps inside it', async () => {
+  const { spanSelection, recordingSteps } = await show(storeOf(), 7);
+  expect([spanSelection?.finding, recordingSteps!.caption]).toEqual([0, expect.stringContaining('error: “TypeError')]);
 });
 
 test('a link to an event overrides the first finding', async () => {

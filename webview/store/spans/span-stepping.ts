@@ -134,7 +134,7 @@ export function createSpanStepping(
       const isPart = isFold
         ? selected.repetition !== undefined
         : operationAt(rows, step.row).rows.includes(selected.row);
-      if (isPart && step.phase === 'start' && selectsInnerTime(rows)) return { row: step.row, phase: 'whole' };
+      if (isPart && step.phase === 'start' && needsOutcome(rows)) return { row: step.row, phase: 'whole' };
       return isPart ? step : { row: selected.row, phase: 'whole' };
     }
   }
@@ -155,10 +155,10 @@ export function createSpanStepping(
     return explanation.findings[state.spanSelection?.finding ?? -1]?.kind === 'failure';
   }
 
-  /** The time table can select an inner span that shares the step of its request, whose start tells no time. */
-  function selectsInnerTime({ explanation: { spans } }: TreeRows): boolean {
-    const { row, spans: [span = -1] = [] } = state.spanSelection ?? {};
-    return row !== undefined && spans.outer[span] !== span;
+  /** The start of an operation tells neither a recorded error nor the time of an inner span that shares its step. */
+  function needsOutcome({ explanation: { spans, findings } }: TreeRows): boolean {
+    const { row, finding = -1, spans: [span = -1] = [] } = state.spanSelection ?? {};
+    return findings[finding]?.kind === 'recorded' || (row !== undefined && spans.outer[span] !== span);
   }
 
   function select(rows: TreeRows, step: SpanStep): void {
