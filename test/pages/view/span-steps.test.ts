@@ -145,12 +145,12 @@ test('the time badge covers no label of the axis', async () => {
   }
 });
 
-test.each([596, 400])('a narrow editor of %i px keeps rows above the Span tab', async (height) => {
+test.each([550, 400])('a narrow editor of %i px keeps rows above the Span tab', async (height) => {
   const spans = gunzipSync(fixture('recorded/hotrod.jaeger.json.gz')).toString();
   view = await stage.open({ spans, first: true, width: 462, height, theme: 'light' });
   await view.page.getByRole('tab', { name: 'Span' }).click();
   const boxOf = async (selector: string) => (await view.page.locator(selector).first().boundingBox())!;
-  await expect.poll(async () => (await boxOf('.stage')).height).toBeGreaterThanOrEqual(120);
+  await expect.poll(async () => (await boxOf('.stage')).height).toBeGreaterThanOrEqual(height > 500 ? 150 : 120);
   const [diagram, band, side] = [await boxOf('.stage'), await boxOf('.span-band'), await boxOf('.side')];
   await view.screenshot(`span-narrow-${height}`);
   expect(band.y).toBeGreaterThan(diagram.y);
