@@ -131,14 +131,21 @@ test('a lesson shows the readers’ notes on a lane and on the whole run only at
   expect([played.slice(0, -1).flat(), played.at(-1)]).toEqual([[], texts]);
 });
 
+/** Runs in the page. */
+function largestTexts(): string[] {
+  const texts = [...document.querySelectorAll<HTMLElement>('.column-sheet :is(p, h2), .sentence-bar, .p-sentence')];
+  const sizes = texts.map((text) => parseFloat(getComputedStyle(text).fontSize));
+  return texts.filter((_, k) => sizes[k] === Math.max(...sizes)).map(({ innerText }) => innerText);
+}
+
 test.each([
   ['quorum-too-small', 'The read returns after one response'],
-  ['two-centres-count', 'one write replaced the other'],
+  ['two-centres-count', 'Result, at step'],
   ['paxos-stable-storage', 'The promise from a2'],
-  ['kafka-isr-shrinks-and-grows', 'broker-1 commits “tea”'],
+  ['kafka-isr-shrinks-and-grows', 'Result, at step'],
   ['order-by-arrival', 'Result, at step'],
   ['failed-write-appears', 'bob’s read quorum includes replica-1'],
-])('%s ends with its verdict once in both views, with a whole or folded figure', async (id, words) => {
+])('%s ends at its verdict in both views, with a whole or folded figure', async (id, words) => {
   const { text } = bundledSide(id);
   const { sentence, notes } = await openEditor(text);
   await openPlayer(text);
@@ -152,18 +159,10 @@ test.each([
   expect(ending!.result).toBe(sentence!.text);
   const { step, highlighted, phrases, result } = ending!;
   expect(played).toMatchObject({ step, highlighted, phrases, result, text: ending!.text });
-  for (const area of [view.page.locator('.split'), player.locator('.p-run')])
-    expect((await area.innerText()).split(sentence!.text)).toHaveLength(2);
+  for (const page of [view.page, player]) expect(await page.evaluate(largestTexts)).toEqual([sentence!.text]);
   for (const { layout } of [ending!, played])
     expect([undefined, { cutShapes: [], coveredParts: [] }]).toContainEqual(layout.endingFigure);
   expect(await view.errors()).toEqual([]);
-});
-
-test('the ending of kafka-unclean-election shows its logs beside the diagram', async () => {
-  await openEditor(bundledSide('kafka-unclean-election').text);
-  await expectAfterKey(view.page, EDITOR.text, 'End', 'broker-2 is elected although it is out of sync');
-  await expect.poll(() => view.page.locator('.column').getAttribute('data-figure')).toBe('foot');
-  expect(await view.page.locator('.column-figure').getByText('Logs').first().isVisible()).toBe(true);
 });
 
 test('the fold State opens the figure of an ending that has no room for it', async () => {

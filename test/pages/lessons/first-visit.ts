@@ -67,7 +67,9 @@ export async function expectFirstVisit(run: HostedRun, screens: readonly VisitSc
   const last = screens.at(-1)!;
   const label = run.info.lesson === undefined ? /^Next scenario \S/ : /^Next lesson \S/;
   expect(last.primaryButtons).toEqual([expect.stringMatching(label)]);
+  // Beside the diagram, an ending without a rule has the verdict in its place.
+  const verdictCount = 1 + (await view.page.locator('.run-ending > .rule:visible').count());
   await expect
     .poll(async () => (await view.page.locator('.split').innerText()).split(run.sentence!.text))
-    .toHaveLength(2);
+    .toHaveLength(verdictCount + 1);
 }

@@ -10,7 +10,7 @@ import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { KIND } from '../../../src/trace/trace';
 import { isAtResult } from '../../store/steps/lesson';
-import { captionOf, captionOfResult, currentCaption, knownEvents } from '../../store/steps/step-caption';
+import { captionOf, currentCaption, knownEvents } from '../../store/steps/step-caption';
 import { stepPosition } from '../../store/steps/step-position';
 import { resultNotes, shownNotes } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
@@ -183,9 +183,12 @@ export function shownCaption(store: Store, run: Run): string {
 }
 
 export function resultText(store: Store, run: Run, source: HTMLElement): TemplateResult {
-  const { row } = stepPosition(store, shownSentence(run)!.event);
-  const notes = resultNotes(store, run);
-  return resultTemplate(row - 1, textTemplate(notes.length > 0 ? notes : captionOfResult(store, run), source));
+  const verdict = shownSentence(run)!;
+  return resultTemplate(
+    stepPosition(store, verdict.event).row - 1,
+    verdict,
+    textTemplate(resultNotes(store, run), source),
+  );
 }
 
 /** `source` is the element that emits the event of a link. */

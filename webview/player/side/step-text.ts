@@ -6,8 +6,6 @@ import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import type { Note, Page, Question } from '../../../src/player/deck';
 import type { OpenRun } from '../../../src/player/run/open-run';
-import { captionSourceOf } from '../../../src/trace/labels/caption';
-import { resultCaption } from '../../../src/trace/labels/result-caption';
 import { END_KEY, hasRule, isResultStop } from '../../../src/trace/stops';
 import type { ResultText, ScriptQuestion, StopDescription, StopText } from '../../../src/trace/stops';
 import { KIND } from '../../../src/trace/trace';
@@ -54,12 +52,12 @@ function endingTemplate({ whatIf }: Player, { lesson, run }: Page): TemplateResu
   return choiceRunTemplate(questionTextOf(run!.questions[0]!), experiment.index, proseTemplate);
 }
 
-function resultPart({ run, scene, steps, trace }: OpenRun, { step, notes }: ResultText<Note>): TemplateResult {
-  const written = notes.map(({ note }) => noteTemplate(note));
-  if (written.length > 0) return resultTemplate(step, written);
-  const noted = run.notes.map(({ event }) => event);
-  const caption = resultCaption(captionSourceOf(trace, noted), steps[step]!.events, shownSentence(scene)!);
-  return resultTemplate(step, html`<p class="p-caption" dir="auto">${withWholeNames(caption)}</p>`);
+function resultPart({ scene }: OpenRun, { step, notes }: ResultText<Note>): TemplateResult {
+  return resultTemplate(
+    step,
+    shownSentence(scene)!,
+    notes.map(({ note }) => noteTemplate(note)),
+  );
 }
 
 /** The key keeps the focus of a choice from passing to the next question. */

@@ -10,13 +10,7 @@ import { NO_CHOICE } from '../../../src/trace/stops';
 import { votesAndVerdict } from '../../features/checks/spoken-verdict';
 import { shownVerdict } from '../../store/run/shown-verdict';
 import { isAtResult, isAtRule } from '../../store/steps/lesson';
-import {
-  captionOfResult,
-  currentCaption,
-  omittedSentences,
-  positionText,
-  stepSentence,
-} from '../../store/steps/step-caption';
+import { currentCaption, omittedSentences, positionText, stepSentence } from '../../store/steps/step-caption';
 import { stepPosition } from '../../store/steps/step-position';
 import { currentStop, resultNotes, shownNotes } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
@@ -58,8 +52,7 @@ function spokenResult(store: Store, run: Run): string[] {
   const { event, text } = shownSentence(run)!;
   const heading = resultHeading(stepPosition(store, event).row - 1);
   const notes = resultNotes(store, run).map(spokenNote);
-  const texts = notes.length > 0 ? notes : [captionOfResult(store, run)];
-  return [`${heading}.`, `Verdict: ${withFullStop(text)}`, ...texts].filter((part) => part !== '');
+  return [`${heading}.`, `Verdict: ${withFullStop(text)}`, ...notes];
 }
 
 function lessonTexts(store: Store, run: Run): string[] {

@@ -226,7 +226,7 @@ export function createLessonColumn(
     return [NO_CHOICE, ...asked.question.choices.keys()].map(withChoice);
   }
 
-  /** Returns the result, or the rule with the task and its controls, or else with the advice. */
+  /** Returns the verdict, or the rule with the task and its controls, or else with the advice. */
   function requiredOfEnding(run: Run, { texts }: EditorStop): unknown[] {
     if (texts.some(({ kind }) => kind === 'result')) return [[textOf(run, texts, () => ''), unmetSentence(run)]];
     if (!texts.some(({ kind }) => kind === 'ending')) return [];

@@ -5,9 +5,7 @@ import { stepCounter } from '../../../src/base/wording/step-counter';
 import { formatTime } from '../../../src/base/wording/time';
 import { eventSentence } from '../../../src/diagram/labels/event-labels';
 import { roundedTime } from '../../../src/diagram/content/clocks/row-times';
-import { shownSentence } from '../../../src/diagram/content/result/sentence';
 import { stepCaption } from '../../../src/trace/labels/caption';
-import { resultCaption } from '../../../src/trace/labels/result-caption';
 import { asSentence } from '../../../src/trace/labels/wording';
 import { captionSource, eventRef, isTimed } from '../run/event-labels';
 import type { Run, Store } from '../store';
@@ -36,15 +34,6 @@ export function captionOf(run: Run, events: readonly number[]): string {
   return events.length > 1 || (events[0] === run.sentence?.event && run.seenBy?.knows(events[0]!) !== false)
     ? stepCaption(captionSource(run), events)
     : asSentence(sentenceOf(run, events[0]!));
-}
-
-/** Returns the text of an ending whose result has no note. */
-export function captionOfResult(store: Store, run: Run): string {
-  const result = shownSentence(run)!;
-  const { steps } = store.visible;
-  const events = steps?.all[steps.rowAt(result.event)]?.events ?? [result.event];
-  requestDetails(run, events);
-  return resultCaption(captionSource(run), events, result);
 }
 
 function requestDetails({ columns, details }: Run, events: readonly number[]): void {
