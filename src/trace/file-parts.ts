@@ -25,6 +25,8 @@ export interface FilePart {
    * diagram of several requests includes only the references to the same requests.
    */
   includes?(reference: string): boolean;
+  /** For spans: whether releases up to 0.14.0 joined all traces of the file by their links. Their notes name no trace. */
+  wasJoined?(): boolean;
 }
 
 const attached = new WeakMap<Trace, FilePart>();
@@ -56,11 +58,12 @@ export function referenceOf(trace: Trace): string | undefined {
 
 /**
  * Returns which part of a trace's file a reference names. Without a reference, a note applies to each diagram. Among
- * several span traces, its request is unknown.
+ * several span traces, its request is unknown, unless it was written on all of them together.
  */
 export function relationTo(trace: Trace, reference: string | undefined): 'own' | 'other' | 'missing' {
   const part = attached.get(trace);
-  if (reference === undefined) return spanPartOf(trace)?.reference === undefined ? 'own' : 'missing';
+  if (reference === undefined)
+    return spanPartOf(trace)?.reference === undefined || part?.wasJoined?.() === true ? 'own' : 'missing';
   if (part?.includes?.(reference) === true) return 'own';
   const execution = part?.executionOf(reference);
   if (execution === undefined) return 'missing';

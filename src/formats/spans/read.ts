@@ -3,6 +3,7 @@
  */
 import { countText, grouped } from '../../base/wording/count';
 import { truncatedLine } from '../../base/wording/text';
+import { memoize } from '../../base/structures/memoize';
 import { inRanges } from '../../base/job';
 import { traceLabel } from '../../trace/span-report/text';
 import { listTraces } from '../../span-analysis/trace-list';
@@ -83,7 +84,13 @@ export function createSpansReader<T = JsonStream>(
       const requests = named.map((index) => listed[index]!);
       return yield* mapTogether(requests, context.builder, { others: listed, holes: fileHoles });
     }
-    attachFilePart(context.builder.trace, filePart);
+    const earlierInput = memoize<void, { spans: Span[]; logs: Log[]; isWholeFile: boolean }>(() => {
+      const earlier = earlierGroupOf(chosen[0]!.trace, spansOfTraces);
+      const ids = new Set(traceIdsOf(earlier));
+      const isWholeFile = ids.size === spansOfTraces.size;
+      return { spans: earlier, logs: logsIn(ids, isWholeFile), isWholeFile };
+    });
+    attachFilePart(context.builder.trace, { ...filePart, wasJoined: () => earlierInput().isWholeFile });
     const traces = new Set<string>();
     const tops: Span[] = [];
     yield* inRanges(chosen.length, (from, to) => {
@@ -109,11 +116,7 @@ export function createSpansReader<T = JsonStream>(
       onHole: context.hole,
       logs,
       explain: { others: listed ?? [] },
-      earlierInput() {
-        const earlier = earlierGroupOf(chosen[0]!.trace, spansOfTraces);
-        const ids = new Set(traceIdsOf(earlier));
-        return { spans: earlier, logs: logsIn(ids, ids.size === spansOfTraces.size) };
-      },
+      earlierInput,
       asRecorded: options.times === 'recorded',
       onClocks: context.clocksDiffer,
       byService: options.lanes === 'services',

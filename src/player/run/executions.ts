@@ -61,7 +61,9 @@ export function inSpanTrace(loaded: LoadedRun, reference: string): LoadedRun {
     if (relationTo(trace, note.part) !== 'own') return note;
     const parsed = parseLocationHeading(note.pin ?? '');
     const { place } = splitSpans(note.spans ?? '', parsed.ok ? parsed.place : {});
-    return pinReaderNote({ ...note, place, heading: headingWithPart(note.writtenAt ?? '', note.part!) }, trace);
+    const caption = note.writtenAt ?? '';
+    const heading = note.part === undefined ? caption : headingWithPart(caption, note.part);
+    return pinReaderNote({ ...note, place, heading }, trace);
   });
   return { trace, notes, missing, problems: loaded.problems };
 }

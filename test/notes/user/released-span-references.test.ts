@@ -7,7 +7,9 @@ import { spanOf } from '../../../src/host/notes/pictures/recording-settings';
 import { eventAt } from '../../../src/notes/remarks/event-address';
 import { locate, parseRunLocation } from '../../../src/notes/user/location';
 import { parseNotesFile } from '../../../src/notes/user/notes-file';
+import { inSpanTrace } from '../../../src/player/run/executions';
 import { pinReaderNotes } from '../../../src/player/workspace/reader-notes';
+import { filePartOf } from '../../../src/trace/file-parts';
 import { spanAtEvent } from '../../../src/trace/span-report/event-span';
 import { explainedOf } from '../../../src/trace/span-report/explained';
 import { fixture, open } from '../../formats/drawn';
@@ -48,5 +50,40 @@ describe.each([...new Set(STORED.map(({ file }) => file))])('in %s', (file) => {
     expect(events.map(({ link }) => idAt(linked(link!)))).toEqual(expected);
     const pictures = stored.filter(({ subtree }) => subtree !== undefined);
     expect(pictures.map(({ subtree }) => detail(spanOf(trace, subtree!)).id)).toEqual(pictures.map(({ span }) => span));
+  });
+});
+
+describe('a note without a trace ID', () => {
+  /** Returns the ids of the note's span in the first two traces of a file. */
+  function spansOfNote(file: string, location: string): string[] {
+    const { notes } = parseNotesFile(`## A step <!-- ${location} -->\n\nWhy?\n`);
+    return [1, 2].flatMap((execution) => {
+      const { trace } = open(fixture(`spans/${file}`), { execution });
+      const { explanation, detail } = explainedOf(trace)!;
+      const { event } = pinReaderNotes(notes, trace, [])[0]!;
+      return event < 0 ? [] : detail(spanAtEvent(trace, explanation, event)).id;
+    });
+  }
+
+  it.each([
+    ['orders-a', '8f26d6fe2a3dafd8'],
+    ['orders-b', '52c29455d0f0554f'],
+  ])('keeps its span on %s in a batch that 0.14.0 drew as one trace', (sender, span) => {
+    const location = `At the first send of \`"send orders"\` from ${sender} to packing`;
+    expect(spansOfNote('batch.otlp.jsonl', location)).toEqual([span]);
+  });
+
+  it('finds its span when an export selects another request of the batch', () => {
+    const { trace } = open(fixture('spans/batch.otlp.jsonl'));
+    const { notes } = parseNotesFile('## At the first send from orders-a to packing\n\nWhy?\n');
+    const loaded = { trace, notes: pinReaderNotes(notes, trace, []), missing: [], problems: [] };
+    expect(loaded.notes[0]!.event).toBe(-1);
+    const other = inSpanTrace(loaded, filePartOf(trace)!.identityOf!(2)!);
+    const { explanation, detail } = explainedOf(other.trace)!;
+    expect(detail(spanAtEvent(other.trace, explanation, other.notes[0]!.event)).id).toBe('8f26d6fe2a3dafd8');
+  });
+
+  it('has no step among unrelated traces', () => {
+    expect(spansOfNote('two.jaeger.json', 'At the first begin on compose with name compose')).toEqual([]);
   });
 });
