@@ -22,7 +22,7 @@ import { fixture, open } from '../../formats/drawn';
 
 /** A span with its service, and its times in milliseconds. Its ID is its index. */
 export interface SpanSketch extends Partial<
-  Pick<Span, 'kind' | 'name' | 'failed' | 'message' | 'attributes' | 'peer'>
+  Pick<Span, 'kind' | 'name' | 'failed' | 'message' | 'attributes' | 'peer' | 'notes'>
 > {
   readonly on: string;
   readonly ms: readonly [start: number | undefined, end: number | undefined];

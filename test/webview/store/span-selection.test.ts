@@ -1,5 +1,4 @@
 /** The selection, the faults and the time axis of a span trace in the store. */
-import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { parseNotesFile } from '../../../src/notes/user/notes-file';
 import { pinReaderNote } from '../../../src/notes/user/pins';
@@ -26,7 +25,10 @@ const TRACES: readonly Trace[] = [
   // An equal call has arrived before the others.
   traceOfSpans([ROOT, LOADS[2]!, LOADS[0]!, LOADS[1]!]),
   traceOfSpans([ROOT, { on: 'web', parent: 0, name: 'render', ms: [100, 9900] }, call('a', 200, 1200, { parent: 1 })]),
-  open(gunzipSync(fixture('recorded/steps-logged.otlp.jsonl.gz'))).trace,
+  traceOfSpans([
+    { ...ROOT, notes: [{ at: 5e6, text: 'exception', fields: { 'exception.type': 'TypeError' } }] },
+    LOADS[0]!,
+  ]),
 ];
 
 function storeOf(view = DEFAULT_VIEW): Store {
