@@ -21,6 +21,8 @@ const SQL_OPTION =
 const AUTHENTICATES = /^(?:auth|hello|sasl\w*)$/i;
 /** The first argument of these commands is a value. */
 const HAS_NO_KEY = /^(?:echo|ping|eval(?:_ro)?)$/i;
+/** The first key of a stored script follows its name and the number of its keys. */
+const SCRIPT_KEY = /^\s*((?:evalsha|fcall)(?:_ro)?\s+\S+\s+[1-9]\d*\s+(?:"[^"]*"|'[^']*'|\S+))(\s+\S)?/i;
 const COMMAND = /^\s*(\S+)(?:[ \t]+("[^"]*"|'[^']*'|\S+))?(\s+\S)?/;
 
 export function isKeyValueSystem(system: string): boolean {
@@ -57,6 +59,8 @@ export function commandsIn(statement: string): string[] {
 }
 
 function verbAndKey(command: string): string {
+  const [, upToKey, scriptArguments] = SCRIPT_KEY.exec(command) ?? [];
+  if (upToKey !== undefined) return normalizeQuery(upToKey) + (scriptArguments === undefined ? '' : ' ?');
   const [, verb = '', key, values] = COMMAND.exec(command) ?? [];
   if (key === undefined || AUTHENTICATES.test(verb)) return normalizeQuery(verb);
   if (HAS_NO_KEY.test(verb)) return `${verb} ?`;
