@@ -65,4 +65,5 @@ test.each([0, 1])('the export of request %i has a page for each annotated diagra
   ]);
   expect(deck.pages[1]!.timeline!.steps.filter((step) => step.notes?.includes('Second'))).toHaveLength(1);
   expect(warnings).toContainEqual(expect.stringContaining('Not shown: 1 note on other traces'));
+  expect(warnings.join(' ')).not.toContain(traceReference(traceIdOf(1 - request)));
 });

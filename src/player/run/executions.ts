@@ -108,7 +108,7 @@ function withTogetherDiagrams(run: LoadedRun): [LoadedRun, ...LoadedRun[]] {
     notes = notes.filter((note) => !isOwn(note));
   }
   const loaded = withOwnNotes({ ...run, notes }, true);
-  return [{ ...loaded, missing: [...(loaded.missing ?? []), ...omittedParts(run.trace)] }, ...further];
+  return [{ ...loaded, missing: [...(loaded.missing ?? []), ...omittedParts(run.trace, further)] }, ...further];
 }
 
 export function pageExecutionOf(trace: Trace): Page['execution'] {
@@ -137,8 +137,8 @@ function withOwnNotes(loaded: LoadedRun, isWholeFile: boolean): LoadedRun {
 }
 
 /** Names the other traces or executions of a file. A trace is named by its id, which reveals nothing of its request. */
-function omittedParts(trace: Trace): string[] {
-  const drawn = tracesOfReference(togetherPartOf(trace));
+function omittedParts(trace: Trace, further: readonly LoadedRun[] = []): string[] {
+  const drawn = [{ trace }, ...further].flatMap((run) => tracesOfReference(togetherPartOf(run.trace)));
   const traces = explainedOf(trace)?.others?.flatMap(({ summary }) => {
     if (drawn.includes(summary.trace)) return [];
     const reference = traceReference(summary.trace);
