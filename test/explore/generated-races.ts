@@ -38,9 +38,12 @@ export function generatedRace(seed: number): RaceFlow {
   const attempts = kind === 'lose' || kind === 'delay' ? 1 : 1 + random.below(3);
   const timeoutMs = 60 + random.below(100);
   const drainMs = 50 + random.below(200);
-  const preparation = random.pick(['', `await this.sleep(${1 + random.below(600)});`]);
+  const preparationMs = random.pick([0, 1 + random.below(600)]);
+  const preparation = preparationMs === 0 ? '' : `await this.sleep(${preparationMs});`;
   const recovers = kind === 'crash' && random.chance(0.5);
   const latencyMs = 2 + random.below(12);
+  // A search correctly warns instead of passing if the rollback can be due in the second half of the run.
+  const maxStartMs = isFixed ? 1_900 - preparationMs - attempts * timeoutMs - drainMs : Infinity;
   const codeOf = (loop: string, unused: string): string => `${IMPORTS}
     export class Pipeline extends Client {
       #count = 0;
@@ -76,7 +79,7 @@ export function generatedRace(seed: number): RaceFlow {
       const loop = choice.pick(Object.values(LOOP_SPELLINGS))(attempts);
       const keys = [
         'workload:',
-        `  - { at: ${choice.pick([0, choice.below(1_500)])}ms, client: pipeline, op: deploy }`,
+        `  - { at: ${Math.min(maxStartMs, choice.pick([0, choice.below(1_500)]))}ms, client: pipeline, op: deploy }`,
         `  - { at: ${choice.below(2_000)}ms, client: operator, op: hotfix }`,
         `network: { latency: ${latencyMs}ms }`,
         'until: 4s',
