@@ -37,6 +37,8 @@ const SKEW_FRAMES = [
  */
 export const SHOTS = [
   { name: 'lesson', size: [1280, 720], play: readLesson },
+  // A lesson of chapter 5 expands that chapter, which pushes chapter 7 out of the list.
+  { name: 'summary', size: [1100, 1100], play: showSummary },
   { name: 'quorum', size: [1000, 680], play: showQuorum },
   { name: 'clock-skew', size: [1000, 650], play: dragClockSkew },
   { name: 'question', size: [960, 600], play: showQuestion },
@@ -45,7 +47,6 @@ export const SHOTS = [
   { name: 'what-if', size: [1000, 690], play: showWhatIf },
   { name: 'sequence', size: [1060, 830], play: showSequence },
   { name: 'crash', size: [1100, 800], play: crashLeader },
-  { name: 'summary', size: [1100, 1100], play: showSummary },
   { name: 'signs', size: [1280, 720], play: showLegend },
   { name: 'topic-hover', size: [900, 560], play: showHover },
   { name: 'passage', size: [1060, 890], play: showPassage },
