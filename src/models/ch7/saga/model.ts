@@ -190,6 +190,7 @@ export const model: Model = {
     ],
     says: [
       { event: 'invoke', where: { f: 'book' }, say: 'books a trip' },
+      { event: 'invoke', where: { f: 'look' }, say: 'queries {value.service}' },
       { event: 'return', where: { status: 'unknown' }, say: 'request timed out' },
       { event: 'return', where: { f: 'look' }, say: '{result} free' },
       { event: 'return', where: { status: 'ok' }, say: 'trip booked' },
