@@ -36,8 +36,9 @@ export function* overlapLinesOf(
   traces: readonly ListedTrace[],
 ): Generator<void, OverlapLine[]> {
   const lines: OverlapLine[] = [];
+  const hasLine = (call: Span): boolean => lines.some(({ span }) => operationOf(spans[span]!) === operationOf(call));
   for (const span of examinedCalls(spans, explanation)) {
-    const selection = selectionOf(spans, spans[span]!, traces);
+    const selection = hasLine(spans[span]!) ? undefined : selectionOf(spans, spans[span]!, traces);
     if (selection === undefined) continue;
     const line = yield* isConnectionWait(spans[span]!) ? poolLine(selection) : writersLine(selection);
     if (line !== undefined && lines.every(({ text }) => text !== line.text)) lines.push({ span, ...line });
@@ -45,7 +46,7 @@ export function* overlapLinesOf(
   return lines;
 }
 
-/** Returns the longest of the failed calls, slow writes and pool waits with each statement. Failures come first. */
+/** Returns the failed calls, slow writes and pool waits: the longest with each statement, and then their repeats. */
 function examinedCalls(spans: readonly Span[], { findings, summary, focus }: Explanation): number[] {
   const poolWaits = new Set(findings.flatMap((finding) => (finding.kind === 'pool' ? finding.spans : [])));
   const minNs = Math.max(MIN_SLOW_NS, (focus?.whole.summary ?? summary).us * 1000 * MIN_SLOW_SHARE);
@@ -58,7 +59,8 @@ function examinedCalls(spans: readonly Span[], { findings, summary, focus }: Exp
   const failedRank = (n: number): number => Number(hasFailed(spans[n]!));
   examined.sort((a, b) => failedRank(b) - failedRank(a) || durationOf(spans[b]!) - durationOf(spans[a]!));
   const seen = new Set<string>();
-  return examined.filter((n) => seen.size < seen.add(operationOf(spans[n]!)).size).slice(0, MAX_EXAMINED_CALLS);
+  const distinct = examined.filter((n) => seen.size < seen.add(operationOf(spans[n]!)).size);
+  return [...new Set([...distinct, ...examined])].slice(0, MAX_EXAMINED_CALLS);
 }
 
 /** Some drivers record a cache miss or an empty result as an error. */

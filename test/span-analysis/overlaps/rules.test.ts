@@ -67,6 +67,19 @@ it('states the overlap, and no cause', () =>
     ],
   }));
 
+it('has a line for the repeat of a slow write, if only that one overlaps', () => {
+  const twice = request('own', 700, [
+    [UPDATE, 10, 350],
+    [UPDATE, 400, 600],
+  ]);
+  const other = request('other', 700, [
+    ['BEGIN', 380, 381],
+    [UPDATE, 385, 390],
+    ['COMMIT', 590, 598],
+  ]);
+  expect(overlaps(twice, other).lines).toEqual([expect.stringContaining('1 other request had an open write')]);
+});
+
 it('does not call a locking read a write', () => {
   const locker = request('other', 300, TRANSACTION.with(1, ['SELECT * FROM accounts WHERE id = 1 FOR UPDATE', 10, 20]));
   expect(overlaps(WAITER, locker).lines).toEqual([expect.stringContaining('had an open write or lock on accounts')]);
