@@ -113,7 +113,7 @@ export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
   return {
     tree,
     owner,
-    stored: stored.sort((a, b) => end[a]! - end[b]!),
+    stored: stored.sort((a, b) => end[a]! - end[b]! || compareTied(graph, a, b)),
     lacksServer: (call) => callsWithoutServer.has(call),
     inside,
     operations,
@@ -178,4 +178,10 @@ function withMissingServers(graph: SpanGraph): { readonly tree: Tree; readonly c
     callsWithoutServer.add(call);
   }
   return { tree: treeOf(placed), callsWithoutServer };
+}
+
+/** Only the order of export tells which of two tied statements ran first. That of other spans depends on the file. */
+function compareTied(graph: SpanGraph, a: number, b: number): number {
+  if (isQuery(graph, a) || isQuery(graph, b)) return Number(isQuery(graph, b)) - Number(isQuery(graph, a));
+  return graph.spans[a]!.id < graph.spans[b]!.id ? -1 : 1;
 }

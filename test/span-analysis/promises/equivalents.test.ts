@@ -31,6 +31,11 @@ function check(property: Property): string | undefined {
   return counterexample(freshSeeds(600, 40), property, undefined, withCancellationsAndTransactions);
 }
 
+it('names two concurrent messages of a failed request in one order, whatever the order of the file', () => {
+  const isReversible: Property = (_, file) => changedResults(spansOf(file), EQUIVALENTS['the reverse order']!);
+  expect(counterexample([418_784], isReversible, undefined, withCancellationsAndTransactions)).toBeUndefined();
+});
+
 describe.each(Object.entries(EQUIVALENTS))('%s', (_, change) => {
   it('change nothing in a generated program', () =>
     expect(check((__, file) => changedResults(spansOf(file), change))).toBeUndefined());
