@@ -155,7 +155,9 @@ test('each story converts to every format, has its crosses, and reads back', { t
       group!.match(/<(?:path|use)/g)!,
     );
     expect(crosses).toHaveLength(losses);
-    expect(spaceTime).not.toMatch(/partition(?: healed)?: *</);
+    // A label can wrap after its colon.
+    const labels = Array.from(spaceTime.matchAll(/class="label cut"[^>]*>([^<]*)/g), ([, text]) => text).join(' ');
+    expect(labels).not.toMatch(/: *(?:$|network|partition)/);
   });
 });
 
