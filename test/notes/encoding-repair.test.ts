@@ -79,6 +79,10 @@ describe.each([
     expect(repairText(line).text).toBe(`Её «план В»: лидер и кворум${incomplete}`);
   });
 
+  test('a dash before a word with an umlaut stays in a partly damaged text', () => {
+    expect(repairText(`é\nw=2—über\n${misread('кворум', label)}`).text).toBe('é\nw=2—über\nкворум');
+  });
+
   test('a text that was misread twice is restored', () => {
     expect(repairText(misread(misread('кворум, don’t', label), label)).text).toBe('кворум, don’t');
   });

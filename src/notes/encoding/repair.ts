@@ -32,6 +32,8 @@ const WORD = /[Ѐ-џ]{3}|[Ά-ώ]{3}|[\u05D0-\u05EA]{3}|[\u0621-\u064A]{3}|[\u300
 const SYMBOL = /[\u2010-\u2026€№←-⇔−≈-≥✅-❌\uFEFF\u{1F300}-\u{1FAFF}]/u;
 const ACCENTED_LETTERS = /^[ß-öø-ÿ]+$/;
 const COMMON_CHARACTERS = /^[\u00A0-ÿœЀ-џ]+$/;
+/** In Mac Roman, the correct “—über” would become “џber”. */
+const MIXED_WORD = /^[Ѐ-џ][a-z]$/;
 /** A letter before punctuation, as in “план В»”, a dash before a letter, or the root of a symbol. */
 const NATURAL_PAIR = /^(?:\p{L}[\u00A0«»“”‘’…–—]|[–—][àéÀÉ]|√[πµΩ∑∂∫])$/u;
 
@@ -122,7 +124,8 @@ function isCertain(text: string, match: string, at: number, page: CodePage): boo
 /** Whether a match is a short word or a sign, and not a part of a correct word. */
 function isProbable(text: string, match: string, at: number, page: CodePage): boolean {
   if (NATURAL_PAIR.test(match) || NON_ASCII.test(neighboursOf(text, match, at, 1))) return false;
-  return COMMON_CHARACTERS.test(page.decode(match) ?? '');
+  const decoded = page.decode(match) ?? '';
+  return COMMON_CHARACTERS.test(decoded) && !MIXED_WORD.test(decoded + text.charAt(at + match.length));
 }
 
 /** Returns `count` characters from each side of a match. */
