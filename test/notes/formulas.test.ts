@@ -7,7 +7,7 @@ const shown = (text: string): string =>
     .map(({ tag, content }) => (tag === 'code' ? `[${content}]` : content))
     .join('');
 
-test.each(['Цена стала $10. И 5$ сверху', '$5 и $&', 'from $5 to $10', '5$ or 10$', '$HOME and $PATH'])(
+test.each(['Цена стала $10. И 5$ сверху', '$5 и $&', '$10, or 5$', 'from $5 to $10', '5$ or 10$', '$HOME and $PATH'])(
   '“%s” keeps its dollar signs',
   (text) => expect(shown(text)).toBe(text),
 );
@@ -17,5 +17,6 @@ test.each([
   ['$2f + 1$ узлов', '[2f + 1] узлов'],
   ['$2 \\cdot n$', '[2 \\cdot n]'],
   ['$3f$', '[3f]'],
+  ['$2 × 10$', '[2 × 10]'],
   ['$$2 n$$', '[2 n]'],
 ])('“%s” is a formula', (text, expected) => expect(shown(text)).toBe(expected));
