@@ -49,7 +49,7 @@ function watchFirstPicture(): { readonly shownAt: Promise<number>; blankFrames()
     while (Date.now() < deadline) {
       await nextFrame();
       const view = roots().find((each) => !before.includes(each));
-      if (!view?.querySelector('#empty-editor, .diagram path.mark, .panels.main svg')) {
+      if (!view?.querySelector('#empty-editor, .diagram path:is(.mark, .strip-block), .panels.main svg')) {
         if (!roots().some((each) => before.includes(each))) blankFrames++;
         continue;
       }

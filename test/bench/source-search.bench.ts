@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../scripts/shell.mjs';
 import { request } from '../receiver/requests';
-import { toast } from '../vscode/workbench/controls';
+import { activeTab } from '../vscode/workbench/controls';
 import { startTestServer } from '../vscode/workbench/server';
 import { openWorkbench } from '../vscode/workbench/workbench';
 import { median } from './figure';
@@ -35,7 +35,7 @@ export async function bench(): Promise<Figure[]> {
       const startMs = performance.now();
       await workbench.execute('faultline.goToSource');
       times.push(performance.now() - startMs);
-      await toast(workbench.page, 'Text match').waitFor();
+      await activeTab(workbench.page, 'routes.ts').waitFor();
     }
     const note = `${Math.round((source.length * FOLDERS * FILES_PER_FOLDER) / 1e6)} MB; aim: at most 2 s`;
     return [{ name: 'F12 among 5,000 source files', value: Math.round(median(times)), unit: 'ms', note }];
