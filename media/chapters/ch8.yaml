@@ -146,7 +146,7 @@ scenarios:
 
   health-check-fails:
     name: Load balancer
-    introduction: A *load balancer* distributes requests among a set of servers, its *rotation*. This one sends each server a *health check* every 500 ms. If a server doesn’t respond before the next check, it is removed from the rotation. web-1 will crash.
+    introduction: A *load balancer* distributes requests among a set of servers, its *rotation*. This one sends each server a *health check* every 500 ms. If a server doesn’t respond before the next check, it is removed from the rotation. web-1 has just crashed.
     question:
       title: "Load balancer: one of two servers crashes"
       setup: Request 1 was lost, although the health checks worked as designed.
