@@ -113,6 +113,12 @@ it('does not call a log with vector clocks incomplete because of its times', () 
   expect([missing, holes]).toEqual([[expect.stringMatching(/^The clock of n2/)], []]);
 });
 
+it('reports a frame of protobuf that ends between two resources, or inside the length of the next', () => {
+  const { bytes } = SAMPLES['framed protobuf']!;
+  expect(statedCause(bytes.subarray(0, 547))).toMatch(NAMES_CUT);
+  expect(statedCause(Buffer.concat([bytes, Uint8Array.of(0, 0)]))).toMatch(NAMES_CUT);
+});
+
 it('reads a gzip file with several members, and reports a cut in any of them', () => {
   const { bytes: text } = SAMPLES['OTLP lines']!;
   const members = [gzipSync(text.subarray(0, 500)), gzipSync(text.subarray(500))];

@@ -16,6 +16,7 @@ import { RESOURCE_LOGS_KEYS, otlpReviver, otlpLogs, otlpSpans, resourcesOf } fro
 import { writeOtlp } from './write';
 import {
   endsInFirstResource,
+  endsInsideFrame,
   isDecodeError,
   looksLikeProtobuf,
   splitFramedMessages,
@@ -86,6 +87,7 @@ function* spansInBytes(bytes: Uint8Array, { hole }: ReadContext): Generator<Span
       const partial = partialTraceMessage(message);
       if (partial !== undefined) hole(partialNote(partial === '' ? 'PARTIAL' : quoted(partial)));
     }
+    if (endsInsideFrame(bytes)) hole(`The file is truncated after span ${count}.`);
   } catch (error) {
     if (!isDecodeError(error)) throw error;
     hole(`The file is truncated or damaged after span ${count}.`);

@@ -141,6 +141,15 @@ export function* splitFramedMessages(bytes: Uint8Array): Generator<Uint8Array> {
   }
 }
 
+/** A frame that is cut between two of its resources still decodes, so only its length shows the cut. */
+export function endsInsideFrame(bytes: Uint8Array): boolean {
+  if (!isFramed(bytes)) return false;
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  let at = 0;
+  while (at + 4 <= bytes.length) at += 4 + view.getUint32(at);
+  return at !== bytes.length;
+}
+
 /** Returns whether the head of a file holds spans. Metrics and logs start with the same structure. */
 export function looksLikeProtobuf(head: Uint8Array): boolean {
   const at = isFramed(head) ? 4 : 0;
