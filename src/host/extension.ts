@@ -52,6 +52,7 @@ function nodeFileSystem(): FileSystem {
     path: require('node:path') as FileSystem['path'],
     tmpdir: (require('node:os') as Pick<FileSystem, 'tmpdir'>).tmpdir,
     randomUUID: () => crypto.randomUUID(),
+    sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
   };
 }
 

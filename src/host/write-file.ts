@@ -8,7 +8,7 @@ import type { TextDocument } from 'vscode';
 import { fileErrorCause } from '../base/files/error-cause';
 import { reservedNameProblem } from '../base/files/file-names';
 import { baseName } from '../base/files/relative-path';
-import { commit, fill, findDestination, removeFile, stage } from '../base/files/staged-file';
+import { commit, discard, fill, findDestination, stage } from '../base/files/staged-file';
 import type { FileSystem } from '../base/files/staged-file';
 import { isNotesFile } from '../notes/user/notes-name';
 
@@ -72,11 +72,9 @@ async function replaceLocal(
     await fill(system, staged, [bytes]);
     // The check and the commit do not return to the event loop, so they are microseconds apart.
     const read = (): Stored => fs.statSync(target, { throwIfNoEntry: false }) && fs.readFileSync(target);
-    if (condition?.(read()) === false) return false;
-    commit(system, staged);
-    return true;
+    return await commit(system, staged, () => condition?.(read()) ?? true);
   } finally {
-    removeFile(system, staged.temporary);
+    discard(system, staged);
   }
 }
 

@@ -38,7 +38,7 @@ describe('a local file', () => {
   const uriOf = (name: string): Uri => ({ scheme: 'file', path: `/${name}`, fsPath: at(name) }) as Uri;
   const textOf = (name: string): string => fs.readFileSync(at(name), 'utf8');
   const useDisk = (changes: Partial<FileSystem['fs']> = {}): void =>
-    setLocalFileSystem({ fs: { ...fs, ...changes }, path, tmpdir, randomUUID });
+    setLocalFileSystem({ fs: { ...fs, ...changes }, path, tmpdir, randomUUID, sleep: async () => {} });
 
   beforeEach(() => {
     folder = fs.mkdtempSync(path.join(tmpdir(), 'faultline-write-'));
@@ -77,6 +77,78 @@ describe('a local file', () => {
     await writeVerified(uriOf('new/deep/b.svg'), 'new');
     expect(textOf('new/deep/b.svg')).toBe('new');
   });
+
+  /** Makes the calls of a function fail, as a virus scanner does on Windows. `calls` are counted from 1. */
+  function locked<F extends (...args: never[]) => unknown>(call: F, isLocked: (count: number) => boolean): F {
+    let count = 0;
+    return ((...args) => {
+      if (isLocked(++count)) throw Object.assign(new Error('EPERM'), { code: 'EPERM' });
+      return call(...args);
+    }) as F;
+  }
+  const LOCKS = {
+    'the first renames': () => ({ renameSync: locked(fs.renameSync, (count) => count <= 3) }),
+    'the later renames': () => ({ renameSync: locked(fs.renameSync, (count) => count === 2 || count === 3) }),
+    'each kind of access': () => ({
+      renameSync: locked(fs.renameSync, (count) => count <= 3),
+      writeFileSync: locked(fs.writeFileSync, (count) => count <= 3),
+      unlinkSync: locked(fs.unlinkSync, (count) => count <= 3),
+    }),
+  };
+
+  test.each(Object.entries(LOCKS))('is written after a short lock of %s', async (_, lock) => {
+    const before = fs.statSync(at('a.jsonl'));
+    for (const name of ['a.jsonl', 'b.jsonl']) {
+      useDisk(lock());
+      await writeVerified(uriOf(name), 'new');
+      expect(textOf(name)).toBe('new');
+    }
+    expect(fs.readdirSync(folder)).toEqual(['a.jsonl', 'b.jsonl']);
+    expect(fs.statSync(at('a.jsonl'))).toMatchObject({ ino: before.ino, mode: before.mode });
+  });
+
+  test('is saved even if its temporary file cannot be removed', async () => {
+    useDisk({ renameSync: locked(fs.renameSync, () => true), unlinkSync: locked(fs.unlinkSync, () => true) });
+    await writeVerified(uriOf('a.jsonl'), 'new');
+    expect(textOf('a.jsonl')).toBe('new');
+  });
+
+  test('is not created under a permanent lock', async () => {
+    useDisk({ renameSync: locked(fs.renameSync, () => true) });
+    await expect(writeVerified(uriOf('b.jsonl'), 'new')).rejects.toThrow(WriteError);
+    expect(fs.readdirSync(folder)).toEqual(['a.jsonl']);
+  });
+
+  test('keeps what another program writes during a lock', async () => {
+    const writeAndLock = (): boolean => (fs.writeFileSync(at('b.jsonl'), 'theirs'), true);
+    useDisk({ renameSync: locked(fs.renameSync, (count) => count === 1 && writeAndLock()) });
+    expect(await writeIfUnchanged(uriOf('b.jsonl'), 'new', undefined)).toBe(false);
+    expect(textOf('b.jsonl')).toBe('theirs');
+  });
+
+  test('keeps what another program writes just after the replacement', async () => {
+    useDisk({ fsyncSync: () => fs.writeFileSync(at('a.jsonl'), 'theirs') });
+    await writeVerified(uriOf('a.jsonl'), 'new');
+    expect([textOf('a.jsonl'), fs.readdirSync(folder)]).toEqual(['theirs', ['a.jsonl']]);
+  });
+
+  test('keeps its inode, which has its access control list and attributes, and is whole at each moment', async () => {
+    const { ino } = fs.statSync(at('a.jsonl'));
+    const seen: string[] = [];
+    useDisk({ writeFileSync: (file, bytes) => (seen.push(textOf('a.jsonl')), fs.writeFileSync(file, bytes)) });
+    await writeVerified(uriOf('a.jsonl'), 'new');
+    expect([seen, textOf('a.jsonl')]).toEqual([['new'], 'new']);
+    expect(fs.statSync(at('a.jsonl'))).toMatchObject({ ino, nlink: 1 });
+  });
+
+  if (isPosix)
+    test('is only its owner’s if its inode cannot get the new content', async () => {
+      // With an access control list, these bits of the group are only the limit of its entries.
+      fs.chmodSync(at('a.jsonl'), 0o660);
+      useDisk({ fsyncSync: locked(fs.fsyncSync, () => true) });
+      await writeVerified(uriOf('a.jsonl'), 'new');
+      expect([textOf('a.jsonl'), fs.statSync(at('a.jsonl')).mode & 0o777]).toEqual(['new', 0o600]);
+    });
 
   if (isPosix)
     test('keeps its links and its permissions', async () => {

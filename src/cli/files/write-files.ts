@@ -6,8 +6,9 @@ import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { reservedNameProblem } from '../../base/files/file-names';
-import { commit, fill, findDestination, removeFile, stage } from '../../base/files/staged-file';
+import { commit, discard, fill, findDestination, removeFile, stage } from '../../base/files/staged-file';
 import type { Content, Destination, FileSystem, StagedFile } from '../../base/files/staged-file';
 import { fileErrorCause } from '../../base/files/error-cause';
 import { isFileError } from './file-error';
@@ -31,7 +32,7 @@ export interface Output {
   readonly createFolder: (path: string) => void;
 }
 
-const SYSTEM: FileSystem = { fs, path: { dirname, resolve }, tmpdir, randomUUID };
+const SYSTEM: FileSystem = { fs, path: { dirname, resolve }, tmpdir, randomUUID, sleep };
 const CHUNK_BYTES = 1024 * 1024;
 
 /** Throws if the command has read the file. Every write checks this, so a call only moves the error before long work. */
@@ -94,7 +95,7 @@ async function openSink(path: string): Promise<Sink> {
   const destination = destinationOf(path);
   if (destination === undefined) return { descriptor: fs.openSync(path, 'w'), isSpool: false };
   let spool: StagedFile | undefined;
-  const unlink = (): void => spool && removeFile(SYSTEM, spool.temporary);
+  const unlink = (): void => spool && discard(SYSTEM, spool);
   return withCleanup(unlink, () => ({ descriptor: (spool = stage(SYSTEM, destination)).descriptor, isSpool: true }));
 }
 
@@ -109,7 +110,7 @@ async function replaceFiles(files: ReadonlyMap<string, Content>, folders: readon
   const staged = new Map<string, StagedFile>();
   let newFolders: string[] = [];
   const cleanUp = (): void => {
-    for (const { temporary } of staged.values()) removeFile(SYSTEM, temporary);
+    for (const file of staged.values()) discard(SYSTEM, file);
     for (const folder of newFolders) removeFolder(folder);
   };
   await withCleanup(cleanUp, async () => {
@@ -125,7 +126,7 @@ async function replaceFiles(files: ReadonlyMap<string, Content>, folders: readon
         staged.set(path, file);
         await fill(SYSTEM, file, content);
       });
-    // The commits do not return to the event loop, so a signal cannot separate them.
+    // Unless a file is locked, the commits do not return to the event loop, so a signal cannot separate them.
     for (const [path, file] of staged) await attempt(path, () => commit(SYSTEM, file));
     newFolders = [];
   });
@@ -138,7 +139,7 @@ function removeFolder(folder: string): void {
   fs.rmdirSync(folder);
 }
 
-async function attempt(path: string, action: () => void | Promise<void>): Promise<void> {
+async function attempt(path: string, action: () => unknown): Promise<void> {
   try {
     await action();
   } catch (error) {
