@@ -146,6 +146,10 @@ export interface TraceProblem extends Named {
   readonly error: SpanError | undefined;
   /** For an error: the frames among which its place is. */
   readonly recorded?: RecordedFrames;
+  /** Further keys of an error with a stack trace. Errors that share one are one problem, whatever their messages. */
+  readonly throwKeys?: readonly string[];
+  /** The ID of the span whose later success can show a fix. A problem that depends on timing has none. */
+  readonly originId?: string | undefined;
   /** The keys of the problems that the trace's further findings would have. */
   readonly furtherKeys?: readonly string[];
   /** For a slow request: the usual time of its route. */

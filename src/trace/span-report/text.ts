@@ -221,7 +221,7 @@ export function errorLine(error: SpanError): string | undefined {
   // For an exception without a message, Python's SDK writes the status `ReadTimeout: `.
   const isOnlyType = message === undefined || `.${type ?? ''}:`.endsWith(`.${message.trimEnd()}`);
   const line = isOnlyType ? type : isTypeShown ? `${type}: ${message}` : message;
-  return detail === undefined ? line : `${line} · ${detail}`;
+  return line === undefined || detail === undefined ? (line ?? detail) : `${line} · ${detail}`;
 }
 
 /** Like `errorLine`, without the package of the exception, or a second message that repeats its type. */
