@@ -12,7 +12,7 @@ export interface StackFrame extends RecordedLocation {
 
 type Runtime = keyof typeof SYNTAX;
 
-/** Longer lines are not searched, which bounds the backtracking of the patterns. */
+/** A longer line has a message, and only its ends are searched. That bounds the backtracking of the patterns. */
 const MAX_FRAME_CHARS = 1_000;
 /** The first pattern that matches decides. The group `link` is the part that the view underlines. */
 const SYNTAX = {
@@ -27,20 +27,32 @@ const SYNTAX = {
     /^\s*\S+ (?<name>[^\s(]+)\(.*?\)\S* \S+ (?<link>(?<path>\S.*\.(?:cs|fs|vb|cshtml|razor)):\p{L}+ (?<line>\d+))/du,
   go: /^\t(?<link>(?<path>\S.*\.go):(?<line>\d+))(?: |$)/d,
   ruby: /^\s*(?:from )?(?<link>(?<path>(?:[A-Za-z]:)?[^\s:<][^:]*\.\w+):(?<line>\d+)):in [`'](?<name>[^']*)'/d,
-  node: /^\s*at (?:async )?(?:(?<name>[^(/\\]+) \()?(?<link>(?!node:|eval at )(?<path>[^\s(].*?\.[A-Za-z]\w*)(?:\?[^:]*)?:(?<line>\d+):\d+)\)?(?: \{)?$/d,
+  // Both a function and a path can contain slashes and parentheses. Only a frame with a function ends with “)”.
+  node: /^\s*at (?:async )?(?:(?=.*\)(?: \{)?$)(?<name>.+?) \((?![^()]*\) \()|(?!.*\)(?: \{)?$))(?<link>(?!node:|eval at )(?<path>[^\s(].*?\.[A-Za-z]\w*)(?:\?[^:]*)?:(?<line>\d+):\d+)\)?(?: \{)?$/d,
   /** As in browsers and Rust. The path has a folder, unlike a host name with a port. */
   other:
     /(?<=^|[\s(@])(?<link>(?:file:\/\/)?(?<path>(?:[A-Za-z]:)?[^\s():]*[\\/][^\s():]*\.[A-Za-z]\w*):(?<line>\d+)(?::\d+)?)/d,
 } as const;
-const PATTERNS = Object.entries(SYNTAX) as [Runtime, RegExp][];
+const RUNTIMES = Object.keys(SYNTAX) as Runtime[];
+/** Each pattern needs one of these, so most lines of a message are rejected quickly. */
+const LINE_NUMBER = /[:(]\d|\p{L} \d/u;
 /** The prefix that webpack gives to a path of the project, with the layer of Next.js. */
 const BUNDLER_PREFIX = /^webpack(?:-internal)?:\/\/[^/]*\/(?:\([\w-]+\)\/(?=\.))?/;
 
 /** `above` is the previous line, in which Go prints the function. */
 export function frameOf(text: string, above = ''): StackFrame | undefined {
-  if (text.length > MAX_FRAME_CHARS || !/\d/.test(text)) return undefined;
-  for (const [runtime, pattern] of PATTERNS) {
-    const match = pattern.exec(text);
+  if (text.length <= MAX_FRAME_CHARS) return LINE_NUMBER.test(text) ? frameAmong(RUNTIMES, text, above) : undefined;
+  // Ruby prints a frame before the message, and PHP prints one before the arguments or after the message.
+  const first = frameAmong(['php', 'ruby'], text.slice(0, MAX_FRAME_CHARS));
+  if (first !== undefined) return first;
+  const offset = text.length - MAX_FRAME_CHARS;
+  const last = frameAmong(['phpThrow'], text.slice(offset));
+  return last && { ...last, from: last.from + offset, to: last.to + offset };
+}
+
+function frameAmong(runtimes: readonly Runtime[], text: string, above = ''): StackFrame | undefined {
+  for (const runtime of runtimes) {
+    const match = SYNTAX[runtime].exec(text);
     if (match === null) continue;
     const { path: recorded, line, name: own } = match.groups!;
     const name = runtime === 'go' ? goFunctionOf(above) : own;

@@ -1,4 +1,5 @@
 /** Splits a stack trace into its lines, and into the parts of the application and of libraries. */
+import { countText } from '../../base/wording/count';
 import { frameOf } from './frame-syntax';
 import type { StackFrame } from './frame-syntax';
 
@@ -7,7 +8,11 @@ export interface StackLine {
   readonly frame?: StackFrame;
 }
 
-const MAX_LINES = 1_000;
+/** Of a longer stack trace, only the start and the end are read. Its frames precede or follow a long message. */
+export const MAX_STACK_CHARS = 1_000_000;
+/** The view shows this many lines from each end of a very long message. */
+const SHOWN_MESSAGE_LINES = 400;
+const MIN_OMITTED_LINES = 200;
 /** A frame of the runtime that has no file. */
 const RUNTIME_FRAME =
   /^\s+at (?:.*(?:\bnode:|<anonymous>\)|\(Native Method\)|\(Unknown Source\))|System\.|Microsoft\.)/;
@@ -15,13 +20,35 @@ const RUNTIME_FRAME =
 const SOURCE_LINE = /^ {4}(?!\s*at )/;
 
 export function parseStack(stack: string): StackLine[] {
-  return stack
+  return withinLimit(stack)
     .trimEnd()
-    .split(/\r?\n/, MAX_LINES)
+    .split(/\r?\n/)
     .map((text, n, lines) => {
       const frame = frameOf(text, lines[n - 1]);
       return frame === undefined ? { text } : { text, frame };
     });
+}
+
+/** A line number that is cut would name another line, so it is dropped. */
+function withinLimit(stack: string): string {
+  if (stack.length <= MAX_STACK_CHARS) return stack;
+  const half = MAX_STACK_CHARS / 2;
+  const [start, end] = [stack.slice(0, half).replace(/\d{1,20}$/, ''), stack.slice(-half)];
+  return `${start}…\n… (${countText(stack.length - start.length - half, 'character')} omitted)\n…${end}`;
+}
+
+/** Omits the middle of each long run of lines without a frame. */
+function withShortMessages(lines: readonly StackLine[]): StackLine[] {
+  const runs: StackLine[][] = [[]];
+  for (const line of lines) {
+    if (line.frame === undefined && !RUNTIME_FRAME.test(line.text)) runs.at(-1)!.push(line);
+    else runs.push([line], []);
+  }
+  return runs.flatMap((run) => {
+    const omitted = run.length - 2 * SHOWN_MESSAGE_LINES;
+    if (omitted < MIN_OMITTED_LINES) return run;
+    return run.toSpliced(SHOWN_MESSAGE_LINES, omitted, { text: `… (${countText(omitted, 'line')} omitted)` });
+  });
 }
 
 /** Consecutive lines of a stack trace. */
@@ -33,7 +60,7 @@ export interface StackPart {
 
 /** Splits a stack trace into the parts of the application and those of libraries. */
 export function stackParts(stack: string): StackPart[] {
-  const lines = parseStack(stack);
+  const lines = withShortMessages(parseStack(stack));
   const parts: StackPart[] = [];
   let wasLibrary = false;
   for (const [k, line] of lines.entries()) {

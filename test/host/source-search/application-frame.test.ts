@@ -177,6 +177,35 @@ test.each<[string, string, Files, string | undefined]>([
     empty('a.py b.py'),
     'b.py:3',
   ],
+  ['a project’s “lib”', traceback('/srv/python-shop/lib/tax.py'), empty('lib/tax.py'), 'lib/tax.py:3'],
+  [
+    'a supposed library in the workspace',
+    '   at Microsoft.Shop.Db.Get() in /work/Db.cs:line 3\n   at Api.Run() in /work/Api.cs:line 9',
+    empty('Db.cs Api.cs'),
+    'Db.cs:3',
+  ],
+  [
+    'a supposed library in the folder of the project',
+    'database/orders.Get()\n\t/app/orders/get.go:3 +0x1d\nmain.run()\n\t/app/main.go:9 +0x1d',
+    empty('orders/get.go main.go'),
+    'orders/get.go:3',
+  ],
+  ...['/work', '/app'].flatMap((folder) =>
+    ['node_modules/pg/client.js', '.conda/lib/python3.14/json/a.js', 'env/gems/pg-1.5.4/lib/pg.js'].map(
+      (file): [string, string, Files, string] => [
+        `the installed ${folder}/${file}`,
+        at(`${folder}/${file}:2`, `${folder}/db.js:3`),
+        empty(`${file} db.js`),
+        'db.js:3',
+      ],
+    ),
+  ),
+  [
+    'more files than one search takes',
+    at(...Array.from({ length: 301 }, (_, n) => `/app/file${n}.js:3`)),
+    empty('file300.js'),
+    'file300.js:3',
+  ],
   ['a GOPATH', 'main.run()\n\t/go/src/app/main.go:3 +0x1d', empty('main.go'), 'main.go:3'],
   ['Kotlin without folders', '\tat com.acme.DbKt.get(Db.kt:3)', { 'src/Db.kt': 'package com.acme' }, 'src/Db.kt:3'],
   ['.NET in Russian', '   в Shop.Db.Get() в C:\\src\\Db.cs:строка 3', empty('Db.cs'), 'Db.cs:3'],

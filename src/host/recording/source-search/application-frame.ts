@@ -5,7 +5,7 @@ import { firstOutsideLibraries } from '../../../trace/source-location';
 import type { RecordedFrames, RecordedLocation } from '../../../trace/source-location';
 import { isLibraryFrame } from '../../../trace/stacks/libraries';
 import { nameOf } from '../../files';
-import { canMatch, exactFile, matchingFiles, segmentsOf } from './match-file';
+import { canMatch, exactFile, matchInProjects, matchingFiles, ownExactFile, segmentsOf } from './match-file';
 import type { FileMatch } from './match-file';
 
 export interface LocatedFiles {
@@ -29,16 +29,18 @@ interface MatchedFrame {
 
 const EXCLUDED = '**/{node_modules,site-packages,.git}/**';
 const MAX_FILES = 10_000;
+/** VS Code passes the names to ripgrep on its command line, whose length is limited. */
+const NAMES_PER_SEARCH = 300;
 
 /** Returns the first frame that matches a file, or else the first outside the libraries, if there is one. */
 export async function applicationFrame(recorded: RecordedFrames): Promise<ApplicationFrame | undefined> {
-  const frames = recorded.frames.filter(canMatch);
-  const exact = await Promise.all(
-    frames.map(async (frame) => (frame.isLibrary === true ? undefined : exactFile(frame))),
-  );
+  const { frames } = recorded;
+  const exact = await Promise.all(frames.map(ownExactFile));
   // A program that ran in this workspace has all its files at their recorded paths, so it needs no search.
-  const found = exact.some((uri) => uri !== undefined) ? [] : await filesNamed(frames.map(fileNameOf));
-  const namesakesOf = (frame: RecordedLocation): Uri[] => found.filter((uri) => nameOf(uri) === fileNameOf(frame));
+  const ranHere = exact.some((uri) => uri !== undefined);
+  const found = ranHere ? [] : await filesNamed(frames.filter(canMatch).map(fileNameOf));
+  const namesakesOf = (frame: RecordedLocation): Uri[] =>
+    canMatch(frame) ? found.filter((uri) => nameOf(uri) === fileNameOf(frame)) : [];
   const matched = await Promise.all(
     frames.map(async (location, n): Promise<MatchedFrame> => {
       const uri = exact[n];
@@ -48,7 +50,7 @@ export async function applicationFrame(recorded: RecordedFrames): Promise<Applic
       return { location, matches };
     }),
   );
-  const own = withoutForeignFolders(matched).filter(({ matches }) => matches.length > 0);
+  const own = (await withProjectFiles(withoutForeignFolders(matched))).filter(({ matches }) => matches.length > 0);
   const [first] = own;
   if (first === undefined) {
     const location = firstOutsideLibraries(frames);
@@ -85,16 +87,29 @@ function withoutForeignFolders(frames: readonly MatchedFrame[]): MatchedFrame[] 
   return frames.map(({ location, matches }) => ({ location, matches: matches.filter((match) => !isForeign(match)) }));
 }
 
+/** The workspace overrules the list of libraries, which knows only paths and names. */
+function withProjectFiles(frames: readonly MatchedFrame[]): Promise<MatchedFrame[]> {
+  const known = frames.flatMap(({ matches }) => matches);
+  return Promise.all(
+    frames.map(async ({ location, matches }) => ({
+      location,
+      matches: location.isLibrary === true && matches.length === 0 ? await matchInProjects(location, known) : matches,
+    })),
+  );
+}
+
 function fileNameOf({ path }: RecordedLocation): string {
   return segmentsOf(path).at(-1) ?? '';
 }
 
 async function filesNamed(names: readonly string[]): Promise<Uri[]> {
   const patterns = [...new Set(names)].map((name) => name.replace(/[[\]{}*,]/g, '*'));
-  if (patterns.length === 0) return [];
-  return workspace.findFiles(
-    `**/${patterns.length === 1 ? patterns[0] : `{${patterns.join(',')}}`}`,
-    EXCLUDED,
-    MAX_FILES,
-  );
+  const found: Uri[][] = [];
+  for (let from = 0; from < patterns.length; from += NAMES_PER_SEARCH) {
+    const some = patterns.slice(from, from + NAMES_PER_SEARCH);
+    found.push(
+      await workspace.findFiles(`**/${some.length === 1 ? some[0] : `{${some.join(',')}}`}`, EXCLUDED, MAX_FILES),
+    );
+  }
+  return found.flat();
 }

@@ -5,6 +5,7 @@
 import { Uri, workspace } from 'vscode';
 import { addTo } from '../../../base/structures/collections';
 import type { RecordedFrames, RecordedLocation } from '../../../trace/source-location';
+import { isInstalledInProject } from '../../../trace/stacks/libraries';
 import { exists, latestTextOf, mapConcurrently, nameOf, readDirectory } from '../../files';
 import { hasOtherNamespace, hasPackageOf, isNamedByPackage } from './declared-package';
 import { isNameOf } from './file-rank';
@@ -31,7 +32,29 @@ export async function exactFile({ path }: RecordedLocation): Promise<Uri | undef
   return workspace.getWorkspaceFolder(uri) !== undefined && (await exists(uri).catch(() => false)) ? uri : undefined;
 }
 
-/** Returns false for a frame that no file can match, so that its name needs no search. */
+/** Like `exactFile`, but only the folders inside the workspace can show that the file belongs to a library. */
+export async function ownExactFile(frame: RecordedLocation): Promise<Uri | undefined> {
+  if (frame.isLibrary !== true) return exactFile(frame);
+  const relative = segmentsOf(workspace.asRelativePath(Uri.file(frame.path), false));
+  return isInstalledInProject(relative.join('/')) ? undefined : exactFile(frame);
+}
+
+/** Returns the file of a supposed library's frame, if it is in a project whose recorded folder other frames have shown. */
+export async function matchInProjects({ path }: RecordedLocation, known: readonly FileMatch[]): Promise<FileMatch[]> {
+  const recorded = segmentsOf(path);
+  if (!isAbsolute(path) || recorded.includes('..')) return [];
+  for (const project of new Map(known.map((each) => [JSON.stringify(each.project), each.project])).values()) {
+    const depth = segmentsOf(project?.recorded ?? '').length;
+    if (project?.recorded !== recorded.slice(0, depth).join('/')) continue;
+    const relative = recorded.slice(depth);
+    if (isInstalledInProject(relative.join('/'))) continue;
+    const uri = Uri.joinPath(Uri.parse(project.folder), ...relative);
+    if (await exists(uri).catch(() => false)) return [{ uri, length: relative.length, project }];
+  }
+  return [];
+}
+
+/** Returns false for a frame that no file can match by its name, so that the name needs no search. */
 export function canMatch(frame: RecordedLocation): boolean {
   return frame.isLibrary !== true || isNamedByPackage(frame) || INSTALLED_PATH.test(frame.path.replaceAll('\\', '/'));
 }
