@@ -7,11 +7,15 @@ import { root } from './shell.mjs';
 /** Matches the layers whose output is hashed. Keep in sync with .oxlintrc.json. */
 const HASHED_LAYERS = /^src\/(base|kernel|trace|models|scenario|formats)\//;
 /** Cheap prefilter: only files that match are parsed. */
-const PREFILTER = /\benum\b|export\s*(type\s*)?\*|[^/]\*\*|addEventListener/;
+const PREFILTER = /\benum\b|export\s*(type\s*)?\*|[^/]\*\*|addEventListener|[hH]eader/;
 /** Matches the code of a view. The listeners of the excluded files belong to the page, or are removed explicitly. */
 const VIEW_CODE =
   /^webview\/(?!player\/|preview\/|shell\/page\/|store\/after-frame|ui\/motion|ui\/change-menu\/change-menu)/;
 const GLOBAL_LISTENER = /^((window|document|document\.\w+)\.)?addEventListener$/;
+/** The files that may read the fields in which a header states its origin. The second one only writes them to a file. */
+const ORIGIN_READERS = /^(test\/|src\/trace\/(origin|lines)\.ts$)/;
+const ORIGIN_FIELDS = new Set(['source', 'model', 'seed']);
+const HEADER = /(\bheader|Header)!?$/;
 
 /** Returns one `path:line: message` string per finding in the given folders. */
 export function syntaxFindings(folders) {
@@ -20,11 +24,13 @@ export function syntaxFindings(folders) {
       (name) => `${folder}/${String(name).replaceAll('\\', '/')}`,
     ),
   );
-  return paths.filter((path) => path.endsWith('.ts')).flatMap(findingsIn);
+  return paths
+    .filter((path) => path.endsWith('.ts'))
+    .flatMap((path) => findingsIn(path, readFileSync(join(root, path), 'utf8')));
 }
 
-function findingsIn(path) {
-  const text = readFileSync(join(root, path), 'utf8');
+/** Returns the findings in the text of one file. */
+export function findingsIn(path, text) {
   if (!PREFILTER.test(text)) return [];
   const file = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
   const findings = [];
@@ -43,7 +49,18 @@ function isUnscopedListener(node) {
   return !/\b(signal|once)\b/.test(node.arguments[2]?.getText() ?? '');
 }
 
+function readsOriginField(node) {
+  if (ts.isPropertyAccessExpression(node))
+    return ORIGIN_FIELDS.has(node.name.text) && HEADER.test(node.expression.getText());
+  if (!ts.isBindingElement(node) || !ORIGIN_FIELDS.has((node.propertyName ?? node.name).getText())) return false;
+  // The destructured value is a variable's initializer, a parameter of a declared type, or a field of another pattern.
+  const { type, initializer, propertyName } = node.parent.parent;
+  return [type, initializer, propertyName].some((each) => each !== undefined && HEADER.test(each.getText()));
+}
+
 function checkNode(node, path) {
+  if (!ORIGIN_READERS.test(path) && readsOriginField(node))
+    return 'Use a function of src/trace/origin.ts, so that all code agrees on where a trace comes from.';
   if (ts.isEnumDeclaration(node))
     return 'Use a union of string literals instead of an enum; it emits no code and is readable in logs.';
   if (ts.isExportDeclaration(node) && !(node.exportClause && ts.isNamedExports(node.exportClause)))

@@ -8,6 +8,7 @@ import { KIND, labelOf } from '../trace/trace';
 import type { PlainObject, Trace } from '../trace/trace';
 import { distinctNames } from './shared-names';
 import type { SharedNames } from './shared-names';
+import { sourceFormat } from '../trace/origin';
 
 /** Each label of a HAR file that has a path is a request. */
 export const HTTP_CALL = recordedFacts({ attributes: { 'http.request.method': 'GET' } });
@@ -50,7 +51,7 @@ export function savedLabels(trace: Trace): string[] {
     const isFromBar = trace.kind[event] === KIND.send && trace.kind[cause] === KIND.begin;
     const own = bodyOf(event) ?? {};
     const recorded = isFromBar && Object.keys(own).length === 0 ? (bodyOf(cause) ?? {}) : own;
-    const facts = trace.header.source === 'har' ? HTTP_CALL : recordedFacts({ attributes: recorded });
+    const facts = sourceFormat(trace.header) === 'har' ? HTTP_CALL : recordedFacts({ attributes: recorded });
     routes.add(facts.http?.route);
     shortened.set(labelOf(trace, event), shortSpanName(labelOf(trace, event), facts, isRoute));
   }

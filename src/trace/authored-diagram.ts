@@ -66,25 +66,19 @@ export interface DiagramSummary {
   readonly hasWhole: boolean;
 }
 
-declare module './trace' {
-  interface TraceFacts {
-    readonly diagramOrigin?: DiagramOrigin | undefined;
-  }
-}
-
 /** Returns undefined for another format. */
-export function diagramOriginOf(trace: Trace): DiagramOrigin | undefined {
-  return trace.diagramOrigin;
+export function diagramOriginOf({ origin }: Trace): DiagramOrigin | undefined {
+  return origin.kind === 'story' ? origin.diagram : undefined;
 }
 
 export function isWholeDiagram(trace: Trace): boolean {
-  const origin = trace.diagramOrigin;
+  const origin = diagramOriginOf(trace);
   return origin !== undefined && origin.execution === undefined;
 }
 
 /** Returns the trace with all branches of a trace's diagram, if it has alternatives. */
 export function wholeDiagramOf(trace: Trace): Trace | undefined {
-  return isWholeDiagram(trace) ? trace : trace.diagramOrigin?.diagram.whole?.();
+  return isWholeDiagram(trace) ? trace : diagramOriginOf(trace)?.diagram.whole?.();
 }
 
 /** Returns the same event in another trace of the diagram, or -1 if that trace does not take its branch. */
@@ -94,7 +88,7 @@ export function sameEventIn(other: Trace, trace: Trace, event: number): number {
 }
 
 function sameWrittenEvent(other: Trace, trace: Trace, event: number): number {
-  const [own, others] = [trace.diagramOrigin!.statements, other.diagramOrigin!.statements];
+  const [own, others] = [diagramOriginOf(trace)!.statements, diagramOriginOf(other)!.statements];
   const statement = own[event]!;
   const same = others.indexOf(statement) + event - own.indexOf(statement);
   return others[same] === statement && other.kind[same] === trace.kind[event] ? same : -1;
@@ -102,7 +96,7 @@ function sameWrittenEvent(other: Trace, trace: Trace, event: number): number {
 
 /** Returns the first execution that has an event. */
 export function executionOfEvent(trace: Trace, event: number): AuthoredExecution | undefined {
-  const origin = trace.diagramOrigin;
+  const origin = diagramOriginOf(trace);
   const statement = origin?.statements[event];
   return statement && origin?.diagram.executions.find((execution) => execution.includes(statement));
 }

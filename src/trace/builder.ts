@@ -10,6 +10,7 @@ import { EVENT_KINDS, KIND } from '../kernel/event';
 import { GrowingLog } from '../kernel/log';
 import { KINDS } from './kinds';
 import { nodeName } from './names';
+import { originKind } from './origin';
 import type { Trace, TraceHeader, TraceNode } from './trace';
 
 /** The `node` column is two bytes wide. */
@@ -90,6 +91,7 @@ export function createTraceBuilder(
       return log.labels;
     },
     detail: (i) => (detailSource === undefined ? log.detail(i) : detailSource(i)),
+    origin: { kind: originKind(current) },
     raw,
     holes: [],
   };
@@ -98,6 +100,8 @@ export function createTraceBuilder(
     trace,
     describe(fields) {
       current = { ...current, ...fields, nodes };
+      const kind = originKind(current);
+      if (kind !== trace.origin.kind) Object.assign(trace, { origin: { kind } });
     },
     setDetailSource: (source) => void (detailSource = source),
     relabel: (event, label) => void (log.labels[log.label[event]!] = label),

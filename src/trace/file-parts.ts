@@ -29,12 +29,6 @@ export interface FilePart {
   wasJoined?(): boolean;
 }
 
-declare module './trace' {
-  interface TraceFacts {
-    readonly filePart?: FilePart | undefined;
-  }
-}
-
 export function filePartOf(trace: Trace): FilePart | undefined {
   return trace.filePart;
 }

@@ -13,13 +13,7 @@ export interface Superset {
   executionWith(event: number): number | undefined;
 }
 
-declare module './trace' {
-  interface TraceFacts {
-    readonly superset?: Superset | undefined;
-  }
-}
-
 /** Returns undefined if the trace skips no block and moves no note. */
-export function supersetOf(trace: Trace): Superset | undefined {
-  return trace.superset;
+export function supersetOf({ origin }: Trace): Superset | undefined {
+  return origin.kind === 'story' ? origin.superset : undefined;
 }

@@ -6,7 +6,7 @@
 import type { Sentence } from './sentence';
 import type { EventKind, Trace } from './trace';
 
-interface WrittenTrace {
+export interface WrittenTrace {
   readonly trace: Trace;
   /** For each written event, the first shown event on its line. */
   readonly shownOf: readonly number[];
@@ -18,36 +18,34 @@ interface WrittenTrace {
 
 const WRITTEN_KINDS: ReadonlySet<EventKind> = new Set(['send', 'deliver', 'lose', 'note', 'begin', 'end']);
 
-declare module './trace' {
-  interface TraceFacts {
-    readonly written?: WrittenTrace | undefined;
-  }
-}
-
 /** Whether a written trace can have events of a kind. Only a note with a sign has any other kind. */
 export function isWrittenKind(kind: EventKind): boolean {
   return WRITTEN_KINDS.has(kind);
 }
 
 export function hasNoteSigns(trace: Trace): boolean {
-  return trace.written !== undefined;
+  return writtenFacts(trace) !== undefined;
 }
 
 export function authoredSentence(trace: Trace): Sentence | undefined {
-  return trace.written?.sentence;
+  return writtenFacts(trace)?.sentence;
 }
 
 /** Returns the trace itself if no note has a sign. */
 export function writtenTraceOf(trace: Trace): Trace {
-  return trace.written?.trace ?? trace;
+  return writtenFacts(trace)?.trace ?? trace;
 }
 
 /** Converts an event of the written trace. -1 stays -1. */
 export function shownEvent(trace: Trace, written: number): number {
-  return trace.written?.shownOf[written] ?? written;
+  return writtenFacts(trace)?.shownOf[written] ?? written;
 }
 
 /** The inverse of `shownEvent`. The events of one note have the same result. */
 export function writtenEvent(trace: Trace, shown: number): number {
-  return trace.written?.writtenOf[shown] ?? shown;
+  return writtenFacts(trace)?.writtenOf[shown] ?? shown;
+}
+
+function writtenFacts({ origin }: Trace): WrittenTrace | undefined {
+  return origin.kind === 'story' ? origin.written : undefined;
 }

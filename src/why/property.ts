@@ -8,6 +8,7 @@ import { eventCaption } from '../trace/labels/caption';
 import { sentenceOf, recoveryAt } from '../trace/lesson';
 import type { Sentence } from '../trace/lesson';
 import { find } from '../trace/match';
+import { statedSeed } from '../trace/origin';
 import { KIND, labelOf } from '../trace/trace';
 import type { Trace } from '../trace/trace';
 import { MAX_CHECKED_EVENTS, checkerOf, checkersOf, findingOf } from './checkers';
@@ -122,7 +123,7 @@ export function violationsIn(
 
 /** Only a note that cites the chapter notes explains the run. Any other note may be a reader's remark. */
 function notesUntil({ world, notes }: Scenario, trace: Trace, violation: number): Violation['notes'] {
-  if (world.model.sources !== undefined || (trace.header.seed ?? world.seed) !== world.seed) return [];
+  if (world.model.sources !== undefined || (statedSeed(trace.header) ?? world.seed) !== world.seed) return [];
   return notes
     .flatMap(({ at, see, text }) => (at && see && text ? [{ event: find(trace, at), text: withoutMarkup(text) }] : []))
     .filter(({ event }) => event >= 0 && trace.t[event]! <= trace.t[violation]!)

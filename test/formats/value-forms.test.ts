@@ -7,6 +7,7 @@ import { recordingStoryOptions } from '../../src/formats/svg/story';
 import { wholeDiagramOf } from '../../src/trace/authored-diagram';
 import { formatById } from '../../src/formats/formats';
 import { sectionOfStep } from '../../src/rpc/note-section';
+import { hasNoteSigns } from '../../src/trace/written-trace';
 import { authoredLinesOf, isDrawnByMermaid } from '../../src/trace/authored';
 import { parseDestination } from '../../src/trace/find/go-to';
 import { authoredCaption } from '../../src/trace/labels/authored-caption';
@@ -67,7 +68,7 @@ describe('a note with a value', () => {
     ...['restores x = 1', 'then<br/>stores x = 1'],
   ])('%j stays plain', (text) => {
     const { trace, problems } = note(text);
-    expect([kindsOf(trace), trace.written, problems]).toEqual([['note'], undefined, []]);
+    expect([kindsOf(trace), hasNoteSigns(trace), problems]).toEqual([['note'], false, []]);
   });
 
   test('survives an export whole, with the title of its diagram', () => {
@@ -91,7 +92,7 @@ describe('a note with a value', () => {
     );
     const whole = wholeDiagramOf(trace)!;
     expect(new Set(kindsOf(whole))).toEqual(new Set(['send', 'deliver', 'note']));
-    expect(isDrawnByMermaid(whole)).toBe(false);
+    expect(isDrawnByMermaid({ authoredLines: authoredLinesOf(whole) })).toBe(false);
     const { rows } = sequenceDiagramOf(runToEnd(sceneOf(whole)), recordingStoryOptions(whole, 'sequence'));
     const ticks = [
       { lane: 1, vote: 'granted' },
@@ -107,7 +108,7 @@ describe('a note with a value', () => {
 
   test('needs one participant', () => {
     const { trace, problems } = mermaid('a->>b: x', 'Note over a,b: stores x = 1', 'Note over a,b: clock: 5');
-    expect([trace.written, problems.map(({ line }) => line)]).toEqual([undefined, [3, 4]]);
+    expect([hasNoteSigns(trace), problems.map(({ line }) => line)]).toEqual([false, [3, 4]]);
   });
 
   test('is still drawn if it repeats the value', () => {

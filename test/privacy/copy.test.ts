@@ -17,6 +17,7 @@ import { ownerReportMarkdown, reportMarkdown } from '../../src/trace/span-report
 import { labelOf } from '../../src/trace/trace';
 import type { Trace } from '../../src/trace/trace';
 import { root } from '../bundled';
+import { explainedOf } from '../../src/trace/span-report/explained';
 
 interface Call {
   readonly name?: string;
@@ -51,7 +52,7 @@ function traceOf(requests: readonly (readonly Call[])[], options: SpanReadOption
 }
 
 const unescaped = (markdown: string): string => markdown.replaceAll('\\', '');
-const ownerReport = (trace: Trace): string => unescaped(ownerReportMarkdown(trace.explained!.explanation));
+const ownerReport = (trace: Trace): string => unescaped(ownerReportMarkdown(explainedOf(trace)!.explanation));
 const sharedReport = (trace: Trace, quoted?: Quoted): string =>
   unescaped(reportMarkdown(sharedExplanationOf(sharedCopy(trace, quoted))!));
 
@@ -69,7 +70,7 @@ test.for<[lane: string, tags: Call['tags']]>([
 ])('a peer whose name is an email address has the lane “%s”', ([lane, tags]) => {
   const shared = sharedCopy(traceOf([[{ tags: { ...tags, error: 'refused' } }]]));
   expect(shared.header.nodes.map(({ id }) => id)).toEqual(['shop', lane]);
-  expect(JSON.stringify(shared.explained!.explanation)).not.toContain('@');
+  expect(JSON.stringify(explainedOf(shared)!.explanation)).not.toContain('@');
 });
 
 test('shortened names that would be equal get numbers', () => {
@@ -90,7 +91,7 @@ test('a span does not get the statement of another span with the same name', () 
     ...{ id: `${n + 1}`.repeat(16), timestamp: 1e15 + n * 1000, tags },
   }));
   const copy = sharedCopy(readAll(formatById('zipkin')!.read!({}), JSON.stringify(spans)).trace);
-  const begins = Array.from(copy.explained!.explanation.spans.firstEvent, (event) => labelOf(copy, event));
+  const begins = Array.from(explainedOf(copy)!.explanation.spans.firstEvent, (event) => labelOf(copy, event));
   expect(begins).toEqual(['GET', 'GET']);
 });
 
@@ -105,7 +106,7 @@ test('a call that timed out says so, although its message is omitted', () => {
 
 test('a comparison joins the rows of an operation whose keys differ between the traces', () => {
   const trace = traceOf([1, 2, 3, 4, 5, 6].map((n) => [{ tags: redis(`GET cart:${n}`) }]));
-  const rows = trace.explained!.explanation.comparison!.time.filter(({ name }) => name.startsWith('GET'));
+  const rows = explainedOf(trace)!.explanation.comparison!.time.filter(({ name }) => name.startsWith('GET'));
   expect(rows).toMatchObject([{ us: 90_000, otherUs: 90_000 }]);
 });
 
@@ -138,14 +139,15 @@ test('the sentences about other requests have shortened keys and paths', () => {
     [{ tags: redis('SET lock:ann 2'), atMs: 50, ms: 200 }],
   ];
   const trace = traceOf(requests, { trace: traceId(0) });
-  const overlapLines = runToEnd(trace.explained!.overlaps!.lines());
+  const overlapLines = runToEnd(explainedOf(trace)!.overlaps!.lines());
   expect(overlapLines[0]!.text).toContain('lock:ann');
   const report = reportMarkdown({ ...sharedExplanationOf(sharedCopy(trace))!, overlapLines });
   expect([/ann\b/.test(report), report.includes('on lock:… during')]).toEqual([false, true]);
 
   const together = traceOf(requests, { part: togetherReference([0, 1].map(traceId)) });
-  expect(together.explained!.explanation.together!.facts.join(' ')).toContain('lock:ann');
-  const { header, labels, explained } = sharedCopy(together);
+  expect(explainedOf(together)!.explanation.together!.facts.join(' ')).toContain('lock:ann');
+  const copy = sharedCopy(together);
+  const [{ header, labels }, explained] = [copy, explainedOf(copy)];
   expect(JSON.stringify([header, labels, explained])).not.toMatch(/\bann\b/);
   expect(explained!.explanation.together!.facts.join(' ')).toMatch(/Request 2 \(POST \/buy\/…\): SET lock:… /);
 });

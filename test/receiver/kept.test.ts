@@ -7,6 +7,7 @@ import type { Served } from '../span-analysis/lists/traffic';
 import { receivedDiagram } from './diagram';
 import type { Diagram } from './diagram';
 import { batchOf } from './requests';
+import { explainedOf } from '../../src/trace/span-report/explained';
 
 const FAILED: Served = { line: 'GET /a?p=1', error: { message: 'no stock' } };
 const OTHER: Served = { line: 'GET /other' };
@@ -88,5 +89,5 @@ test('a trimmed trace keeps an early failure', async () => {
   const calls = [...times(5, poll), { sql: 'DELETE FROM jobs', error: { message: 'disk full' } }, ...times(385, poll)];
   const { trace } = (await receive(400, [...times(20, OTHER), { calls }])).feed.run!;
   expect(trace.holes).toEqual([expect.stringMatching(/did not fit/)]);
-  expect(trace.explained!.explanation.errors).toMatchObject([{ message: 'disk full' }]);
+  expect(explainedOf(trace)!.explanation.errors).toMatchObject([{ message: 'disk full' }]);
 });

@@ -66,7 +66,7 @@ describe('the recording', () => {
   const { traces } = spanFile(recorded('traefik-shop.otlp.jsonl'));
   const spansOf = (label: string) => traces.find(({ summary }) => traceLabel(summary).includes(label))!.spans;
   const draw = (spans: ReturnType<typeof spansOf>) => {
-    const builder = createTraceBuilder({ title: '' });
+    const builder = createTraceBuilder({ title: '', source: 'otlp' });
     const notes = runToEnd(mapSpans(spans, builder, { explain: { others: [] } }));
     const { trace } = builder;
     return { notes, messages: messages({ trace } as TraceReader), ...explainedOf(trace)! };

@@ -8,6 +8,7 @@ import { findingFrames } from '../../src/trace/span-report/span-source';
 import { findingText } from '../../src/trace/span-report/text';
 import { root } from '../bundled';
 import { told } from './told';
+import { explainedOf } from '../../src/trace/span-report/explained';
 
 const SUFFIX = '.otlp.jsonl.gz';
 const FILES = readdirSync(join(root, 'test', 'fixtures', 'shops'), { recursive: true, encoding: 'utf8' })
@@ -126,7 +127,7 @@ test.each(recordings('cancelled-sibling', 'cancelled-context'))('%s blames stock
 });
 
 test.each(recordings('exception', 'panic'))('%s fails in the handler', (file) => {
-  const explained = told(`shops/${file}${SUFFIX}`).trace.explained!;
+  const explained = explainedOf(told(`shops/${file}${SUFFIX}`).trace)!;
   const { findings, summary } = explained.explanation;
   expect(summary.failed).toBe(true);
   expect(findings).toMatchObject([{ kind: 'failure', service: 'shop', fatal: true }]);

@@ -73,7 +73,9 @@ export function* sceneOf(
     ...indices.indices,
   };
   // A story is drawn several times, and matching a phrase is slow.
-  const descriptions = new Map<number, string | undefined>(trace.authoredLabels);
+  const descriptions = new Map<number, string | undefined>(
+    trace.origin.kind === 'story' ? trace.origin.labels : undefined,
+  );
   const description = (i: number): string | undefined =>
     descriptions.has(i) ? descriptions.get(i) : descriptions.set(i, phraseTextOf(trace, i)).get(i);
   const order = effectOrderOf(trace);

@@ -5,6 +5,7 @@ import { ringedEvent } from '../content/result/ring-event';
 import type { Frame } from '../frame/frame';
 import type { Muting } from '../scene/scene';
 import { markedArrows } from './highlighted-events';
+import { followsModel } from '../../trace/origin';
 
 /** The events whose time the reader may need: faults, timeouts and the readings of clocks. */
 const TIMED: ReadonlySet<number> = new Set([
@@ -35,7 +36,7 @@ export function backgroundMuting(frame: Frame, noted: Iterable<number>): Muting 
 /** Returns the events whose rows keep their time. A recording keeps all, because they lead to the lines of its file. */
 export function eventsWithTimes(frame: Frame, visible: readonly number[]): readonly number[] {
   const { columns, info, sentence } = frame.scene;
-  if (info.header.model === undefined || info.header.show?.toScale === true) return visible;
+  if (!followsModel(info.header) || info.header.show?.toScale === true) return visible;
   const cards = (frame.lanes.strips?.lanes ?? []).flatMap((lane) => lane.cards.map(({ event }) => event));
   const keys = new Set([visible[0], visible.at(-1), ringedEvent(frame), ...cards, ...(sentence?.noted ?? [])]);
   return visible.filter((event) => keys.has(event) || TIMED.has(columns.kind[event]!));

@@ -6,6 +6,7 @@ import { nodesIn } from '../content/text-frame';
 import type { Frame } from '../frame/frame';
 import { positionToY } from '../placement/row-positions';
 import { round } from '../layout/round';
+import { followsModel } from '../../trace/origin';
 
 /** Segments of one lane in one window have consecutive keys. */
 const SEGMENTS = 4096;
@@ -45,9 +46,7 @@ function drawLane(frame: Frame, lane: number): void {
 /** Returns the y at which a simulated node joins, or -Infinity if it exists from the start. */
 function joinedAt({ axis, scene: { columns, info } }: Frame, lane: number): number {
   const birth = columns.birthOf(lane);
-  return info.header.model === undefined || birth < 0 || columns.t[birth]! <= columns.t[0]!
-    ? -Infinity
-    : yOf(axis, birth);
+  return !followsModel(info.header) || birth < 0 || columns.t[birth]! <= columns.t[0]! ? -Infinity : yOf(axis, birth);
 }
 
 function drawSegment({ base, lanes, layers, scene }: Frame, lane: number, k: number, from: number, to: number): void {

@@ -18,6 +18,7 @@ import { clientClass } from '../content/colours/colours';
 import { lookOfSentence, shownSentence } from '../content/result/sentence';
 import { roundedRect } from '../figures/pen';
 import { round } from '../layout/round';
+import { followsModel } from '../../trace/origin';
 
 /** Top and bottom of a bar, and whether its start and its end are drawn. */
 export interface Extent {
@@ -39,7 +40,7 @@ const POINT_CAPTION = 'takes effect';
 export function drawOperation(frame: Frame, start: number, lane: number, { y1, y2 }: Extent): void {
   const { columns, info, placings } = frame.scene;
   // In a simulated story, the request and the response show the extent of an operation.
-  if (frame.whole && info.header.model !== undefined && placings === undefined) return;
+  if (frame.whole && followsModel(info.header) && placings === undefined) return;
   const x = barX(frame, start);
   const bar = roundedRect(OPERATION_PX, y2 - y1, HALF);
   const owner = clientClass(frame.scene, lane);

@@ -4,7 +4,7 @@
  *
  *     select → scan → node-logs → names, interpret → clocks → leaderships → episodes → findings → build-trace
  */
-import { setFacts } from '../../trace/trace';
+import { setOriginFacts } from '../../trace/trace';
 import { runToEnd } from '../../base/job';
 import { CLUSTER_LOG } from '../../trace/cluster/report';
 import { truncateText } from '../../base/wording/text';
@@ -86,8 +86,9 @@ export function* addClusterLogs(
     note(`No time is found in the log of ${untimed.join(', ')}. Its lines are drawn at the start.`);
   const start = zoneUs === undefined || !Number.isFinite(origin) ? undefined : Math.round(origin + zoneUs);
   if (start !== undefined) builder.describe({ start });
-  setFacts(builder.trace, {
-    clusterLogs: {
+  setOriginFacts(builder.trace, {
+    kind: 'log',
+    cluster: {
       report: { ...reportOf(origin, start), holes: context.holes() },
       noVerdict,
       withoutValues: run.withoutValues,

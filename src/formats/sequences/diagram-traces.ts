@@ -3,7 +3,7 @@ import { haveSameItems } from '../../base/structures/collections';
 import { runToEnd } from '../../base/job';
 import type { AuthoredDiagram, AuthoredExecution } from '../../trace/authored-diagram';
 import { createTraceBuilder } from '../../trace/builder';
-import { setFacts } from '../../trace/trace';
+import { setFacts, setOriginFacts } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { addRawEvents } from '../events/raw-events';
 import type { ReadContext } from '../io/reader';
@@ -23,6 +23,7 @@ import { buildSuperset } from './superset';
 import type { StepEvents } from './superset';
 import { wholeSteps } from './whole-diagram';
 import type { FilePart } from '../../trace/file-parts';
+import { sourceFormat } from '../../trace/origin';
 
 /** Adds the events of an offer to the context's trace. Without an offer, it adds those of the whole diagram. */
 type BuildTrace = (
@@ -107,7 +108,7 @@ export function createTraceFactory(
     const { trace } = writtenContext.builder;
     if (signed !== undefined) {
       const { shownOf, writtenOf, sentence } = signed;
-      setFacts(context.builder.trace, { written: { trace, shownOf, writtenOf, sentence } });
+      setOriginFacts(context.builder.trace, { kind: 'story', written: { trace, shownOf, writtenOf, sentence } });
       // The events of votes name their voters.
       if (signed.events.some(({ kind }) => kind === 'quorum')) context.builder.describe({ facts: true });
       if (signed.events.some(({ kind }) => kind === 'state'))
@@ -119,14 +120,15 @@ export function createTraceFactory(
     if (isWhole || (steps.every(isDrawn) && !hasMovedNotes)) return;
     const all = yield* eventsOf(lanes, grammar, () => steps);
     const executionTaking = (branch: Branch): number | undefined => numberTaking(branch, offer.execution, offers);
-    setFacts(trace, { superset: yield* buildSuperset(all, drawn, executionTaking, context) });
+    setOriginFacts(trace, { kind: 'story', superset: yield* buildSuperset(all, drawn, executionTaking, context) });
 
     function* addEvents(events: StepEvents, target: ReadContext): Generator<void, void> {
       const { builder } = target;
       for (const lane of nodes) builder.node(lane);
       setFacts(builder.trace, { filePart: partAt(parsed.indexOf(diagram)) });
-      setFacts(builder.trace, {
-        diagramOrigin: {
+      setOriginFacts(builder.trace, {
+        kind: 'story',
+        diagram: {
           diagram: diagrams[parsed.indexOf(diagram)]!,
           diagrams,
           execution: offer && executions.get(offer.execution),
@@ -136,7 +138,7 @@ export function createTraceFactory(
         },
       });
       const lines = isWhole || executionFitsMermaid(drawn) ? authoredLinesIn(events, nodes, numbers, isWhole) : [];
-      if (lines.length > 0) setFacts(builder.trace, { authoredLines: lines });
+      if (lines.length > 0) setOriginFacts(builder.trace, { kind: 'story', lines });
       yield* addRawEvents(events.events, target);
       setFacts(builder.trace, { sourceLines: () => statementLines(interpreted, events.steps) });
     }
@@ -163,8 +165,8 @@ export function* reportContradictions(
 
 /** Returns a context with an empty trace. It reports nothing, because the reader has finished. */
 function silentContext(context: ReadContext, holes = context.builder.trace.holes): ReadContext {
-  const { title, source } = context.builder.trace.header;
-  const builder = createTraceBuilder({ title, source: source! });
+  const { header } = context.builder.trace;
+  const builder = createTraceBuilder({ title: header.title, source: sourceFormat(header)! });
   setFacts(builder.trace, { holes });
   return { ...context, builder, skip() {}, note() {}, warning() {}, error() {} };
 }

@@ -1,7 +1,7 @@
 /** Converts one group of spans to a trace with lanes, messages and work, and corrects and reports clock skew. */
 import { createTraceBuilder } from '../../trace/builder';
 import type { TraceBuilder } from '../../trace/builder';
-import { setFacts } from '../../trace/trace';
+import { setOriginFacts } from '../../trace/trace';
 import type { Trace, TraceClock } from '../../trace/trace';
 import { countText, grouped } from '../../base/wording/count';
 import { inRanges, runToEnd } from '../../base/job';
@@ -137,7 +137,8 @@ export function* mapSpans(
     const { explanation, detail } = yield* explainSpans(linked, events);
     const comparison = yield* compareWithTypical(explanation, explain.others);
     const others = explain.others.map(otherTraceOf);
-    setFacts(builder.trace, {
+    setOriginFacts(builder.trace, {
+      kind: 'spans',
       explained: {
         explanation: { ...explanation, comparison, holes, keys },
         detail,
@@ -164,7 +165,7 @@ function otherTraceOf({ summary, spans, logs = [] }: ListedTrace): OtherTrace {
 }
 
 function earlierTraceOf({ spans, logs }: EarlierInput, byService: boolean): Trace {
-  const builder = createTraceBuilder({ title: '' });
+  const builder = createTraceBuilder({ title: '', source: 'otlp' });
   runToEnd(mapSpans(spans, builder, { logs, byService, hasEarlierRules: true, explain: { others: [] } }));
   return builder.trace;
 }

@@ -6,6 +6,7 @@ import { titleOf } from '../../trace/trace';
 import { explainedOf } from '../../trace/span-report/explained';
 import { ownerReportMarkdown } from '../../trace/span-report/report';
 import { clusterLogsOf, clusterReportLines } from '../../trace/cluster/report';
+import { statedSeed } from '../../trace/origin';
 import { runSections } from '../../why/run-sections';
 import { stepReport, stepReportLines } from '../../why/step-report';
 import { stepsOf } from '../../why/steps';
@@ -81,7 +82,7 @@ async function explanationOf(
   // The run may use a trial seed.
   const shown = scenario && {
     ...scenario,
-    world: { ...scenario.world, seed: trace.header.seed ?? scenario.world.seed },
+    world: { ...scenario.world, seed: statedSeed(trace.header) ?? scenario.world.seed },
   };
   const stepped = { scenario: shown, trace, steps, notes: await publicNotes(host, view.uri, run) };
   const report = await resultOf(stepReport(stepped, step), cancellation);

@@ -3,11 +3,12 @@ import type { Problem } from '../../base/problem';
 import { readAll } from '../../formats/format';
 import { formatById } from '../../formats/formats';
 import { lineIndexOf } from '../../trace/authored';
+import { sourceFormat } from '../../trace/origin';
 import type { LiveRun } from '../view/feed';
 
 /** Reads an edited text in the format and the execution of a run. */
 export function problemsOfStory({ trace, info }: LiveRun, bytes: Uint8Array): readonly Problem[] {
-  const reader = formatById(trace.header.source!)!.read!({ execution: info.executions?.shown ?? 1 });
+  const reader = formatById(sourceFormat(trace.header)!)!.read!({ execution: info.executions?.shown ?? 1 });
   return readAll(reader, bytes).problems;
 }
 

@@ -1,6 +1,7 @@
 /** Converts between the events of a span trace and their stored identities. */
 import { find } from '../../trace/match';
 import type { EventRule } from '../../trace/match';
+import { sourceFormat } from '../../trace/origin';
 import { eventKeyOf, findEventByKey, shortEventKeyOf, spanKeyOf } from '../../trace/span-report/event-keys';
 import type { EventKey } from '../../trace/span-report/event-keys';
 import { spanAtEvent } from '../../trace/span-report/event-span';
@@ -32,7 +33,7 @@ export function findSpanEvent(trace: Trace, key: EventKey): number {
 /** Releases up to 0.15.0 did not read the kinds in some rows and in Jaeger's index, so their keys have `internal`. */
 function keyWithKind(trace: Trace, earlierKey: number): number | undefined {
   const { explanation, idOf } = explainedOf(trace) ?? {};
-  if (idOf === undefined || !['rows', 'jaeger'].includes(trace.header.source ?? '')) return undefined;
+  if (idOf === undefined || !['rows', 'jaeger'].includes(sourceFormat(trace.header) ?? '')) return undefined;
   return explanation?.keys?.spans.find((_, span) => spanKeyOf({ ...idOf(span), kind: 'internal' }) === earlierKey);
 }
 

@@ -3,6 +3,7 @@ import { authoredLinesOf } from '../../trace/authored';
 import { KINDS } from '../../trace/kinds';
 import { drawnDetail } from '../../trace/labels/drawn-detail';
 import { noteText } from '../../trace/labels/transcript';
+import { hasPayloads, isRecording } from '../../trace/origin';
 import { KIND, kindOf, traceOf } from '../../trace/trace';
 import type { EventDetail, EventDetails, PlainObject, Trace } from '../../trace/trace';
 import type { Run } from '../deck';
@@ -16,14 +17,14 @@ const OMITTED_TEXTS: Fields = { text: '', type: '…', name: '…', detail: '' }
 
 /** A simulation and an author's diagram stay whole, because their readers step through all their values. */
 export function drawnTrace(trace: Trace, part: Pick<Run, 'events' | 'folds'>): Trace {
-  const { model, facts, show } = trace.header;
-  if (model !== undefined || facts === true || authoredLinesOf(trace) !== undefined) return trace;
+  const { header } = trace;
+  if ((hasPayloads(header) && !isRecording(header)) || authoredLinesOf(trace) !== undefined) return trace;
   const isDrawn = drawnEvents(trace, part);
   // The display hints name the fields that labels, tags and figures read.
-  const hinted = new Set(JSON.stringify(show ?? {}).split(/[^\p{L}\p{N}_$#-]+/u));
+  const hinted = new Set(JSON.stringify(header.show ?? {}).split(/[^\p{L}\p{N}_$#-]+/u));
   const pick = (fields: Fields, isKept: (field: string) => boolean): Fields =>
     Object.fromEntries(Object.entries(fields).filter(([field]) => isKept(field) || hinted.has(field)));
-  return { ...traceOf(trace.header, trace), holes: trace.holes, detail };
+  return { ...traceOf(header, trace), holes: trace.holes, detail };
 
   function detail(event: number): EventDetail {
     const known = KINDS[kindOf(trace, event)].fields;
@@ -35,7 +36,7 @@ export function drawnTrace(trace: Trace, part: Pick<Run, 'events' | 'folds'>): T
     return {
       ...fields,
       span: undefined,
-      ...(body && { body: pick(body, () => false) }),
+      ...(body && { body: pick(body, () => hasPayloads(header) && isDrawn[event] === 1) }),
       ...(log && { log: pick(log, isLogged) }),
       ...(trace.kind[event] === KIND.note && { text: noteText(shared as EventDetails['note']), same: undefined }),
       ...(isDrawn[event] === 0 && omittedTexts(fields)),

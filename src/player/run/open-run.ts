@@ -11,6 +11,7 @@ import type { SteppedPicture, StepsLayout } from '../../formats/svg/steps';
 import { captionSourceOf, stepCaption } from '../../trace/labels/caption';
 import type { Lesson } from '../../trace/lesson';
 import { kindOfFlags } from '../../trace/sentence';
+import { setOriginFacts } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import type { Question, Run } from '../deck';
 import { withAuthoredSteps } from './authored-steps';
@@ -113,5 +114,6 @@ function traceOf({ jsonl, authored, decisive, recoveries, panels, order }: Run):
     panels: () => panels,
     order: () => order,
   };
-  return { ...reader.trace, lesson, authoredLabels: authored && new Map(authored.labels) };
+  if (authored !== undefined) setOriginFacts(reader.trace, { kind: 'story', labels: new Map(authored.labels) });
+  return { ...reader.trace, lesson };
 }

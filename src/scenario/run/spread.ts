@@ -6,6 +6,7 @@ import { worldView } from '../../kernel/world';
 import type { SpreadData } from '../../trace/figures/data';
 import { wordsOf } from '../../trace/figures/declared';
 import { amountText, textOf } from '../../trace/figures/values';
+import { statedSeed } from '../../trace/origin';
 import type { SpreadFigure, TraceHeader } from '../../trace/trace';
 import type { Scenario } from '../scenario';
 import { MAX_SEED } from '../schema/limits';
@@ -120,9 +121,10 @@ export function startSpread(scenario: Scenario, figure: SpreadFigure): SpreadJob
 }
 
 /** Computes every `spread` of a scenario's run to completion, by the index of its figure. */
-export function spreadsOf(scenario: Scenario, { show, seed = 0 }: TraceHeader): ReadonlyMap<number, SpreadData> {
+export function spreadsOf(scenario: Scenario, header: TraceHeader): ReadonlyMap<number, SpreadData> {
+  const seed = statedSeed(header) ?? 0;
   const spreads = new Map<number, SpreadData>();
-  for (const [index, figure] of (show?.figures ?? []).entries()) {
+  for (const [index, figure] of (header.show?.figures ?? []).entries()) {
     if (figure.is !== 'spread') continue;
     const job = startSpread(scenario, figure);
     while (!job.advance(seed));

@@ -1,12 +1,13 @@
 /** What the logs of a cluster show: who led when, and the findings. It is a fact of the trace of these logs. */
 import { countText } from '../../base/wording/count';
+import { sourceFormat } from '../origin';
 import type { Trace, TraceHeader } from '../trace';
 
 /** The id of the format whose traces have a report. */
 export const CLUSTER_LOG = 'cluster-log';
 
-export function isClusterLog({ source }: TraceHeader): boolean {
-  return source === CLUSTER_LOG;
+export function isClusterLog(header: TraceHeader): boolean {
+  return sourceFormat(header) === CLUSTER_LOG;
 }
 
 /** Times are microseconds on the time axis of the trace. */
@@ -154,15 +155,9 @@ function lesson(
   return { title, page, anchor, scenario: `../../scenarios/${id}.scenario.yaml` };
 }
 
-declare module '../trace' {
-  interface TraceFacts {
-    readonly clusterLogs?: ClusterLogs | undefined;
-  }
-}
-
 /** Undefined for any other trace, and while the logs are being read. */
-export function clusterLogsOf(trace: Trace): ClusterLogs | undefined {
-  return trace.clusterLogs;
+export function clusterLogsOf({ origin }: Trace): ClusterLogs | undefined {
+  return origin.kind === 'log' ? origin.cluster : undefined;
 }
 
 /** Says that the report covers only a part of the logs. Undefined if it covers all. */

@@ -13,6 +13,7 @@ import { messageKey, peerOf } from './caption-messages';
 import type { CaptionSource } from './caption-source';
 import { captionPhraseOf, phraseTextOf } from './phrases';
 import { oneLine } from '../../base/wording/text';
+import { followsModel } from '../origin';
 import { drawnDetail } from './drawn-detail';
 import { filled, inPlural, listTemplate, literal, skeletonOf, template } from './template';
 import type { Template } from './template';
@@ -215,7 +216,7 @@ function withSubject(source: CaptionSource, clauses: readonly Clause[], isNoted:
 
 /** Whether one node of a scenario represents many clients. In a recording, `users` is the name of a service. */
 export function isGroup({ header }: CaptionSource, name: string): boolean {
-  return header.model !== undefined && /^(?:users|clients|readers|writers|visitors)$/.test(name);
+  return followsModel(header) && /^(?:users|clients|readers|writers|visitors)$/.test(name);
 }
 
 /** Returns the main clause of one node's events. A second clause joins it if the sentence stays short. */

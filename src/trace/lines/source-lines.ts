@@ -17,13 +17,6 @@ export interface SourceLines {
   readonly lineOfEvent: Int32Array;
 }
 
-declare module '../trace' {
-  interface TraceFacts {
-    /** Called if a note needs the lines. Without it, each event counts as a line. */
-    readonly sourceLines?: (() => SourceLines) | undefined;
-  }
-}
-
 export interface LineEvents extends FoundLine {
   /** Empty if the line is in a branch that this execution does not take. */
   readonly events: readonly number[];

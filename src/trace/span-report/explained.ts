@@ -60,13 +60,7 @@ export interface SpanLog {
   readonly fields: PlainObject;
 }
 
-declare module '../trace' {
-  interface TraceFacts {
-    readonly explained?: Explained | undefined;
-  }
-}
-
 /** Returns the analysis of a trace. Undefined if the trace has no spans, or is still being read. */
-export function explainedOf(trace: Trace): Explained | undefined {
-  return trace.explained;
+export function explainedOf({ origin }: Trace): Explained | undefined {
+  return origin.kind === 'spans' ? origin.explained : undefined;
 }

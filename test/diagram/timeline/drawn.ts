@@ -77,7 +77,7 @@ export function traceOfSpans(sketches: readonly SpanSketch[], pauses: readonly P
       ...rest,
     };
   });
-  const builder = createTraceBuilder({ title: 'spans' });
+  const builder = createTraceBuilder({ title: 'spans', source: 'otlp' });
   finish(mapSpans(spans, builder, { pauses, explain: { others: [] } }));
   return builder.trace;
 }

@@ -17,6 +17,7 @@ import type { Trace } from '../../../src/trace/trace';
 import { root } from '../../bundled';
 import { open } from '../../formats/drawn';
 import { editor } from './fake-editor';
+import { explainedOf } from '../../../src/trace/span-report/explained';
 
 vi.mock('vscode', async () => (await import('./fake-editor')).vscode);
 
@@ -65,11 +66,11 @@ const shop = (name: string): Trace => open(gunzipSync(fixture(`shops/${name}.otl
 /** Returns the line that F12 opens at the first finding, after checking that its link and its place agree. */
 async function placeIn(trace: Trace, files: Files): Promise<string | undefined> {
   Object.assign(editor, { files: new Map(Object.entries(files)), shown: [] });
-  const { findings, spans } = trace.explained!.explanation;
+  const { findings, spans } = explainedOf(trace)!.explanation;
   const span = findings[0]!.spans[0]!;
   await goToSource({} as Host, { feed: { run: { trace, info: {} } } } as View, spans.firstEvent[span]);
   const path = editor.shown.find((text) => text.startsWith('opened '))?.slice('opened '.length);
-  const [place] = await findingPlaces(trace.explained!, findings);
+  const [place] = await findingPlaces(explainedOf(trace)!, findings);
   expect(place).toEqual(path && { path, line: editor.line });
   if (path === undefined) return undefined;
   const link = (await spanSourceOf(trace, span))!;
@@ -262,13 +263,15 @@ describe('among several stacks', () => {
   });
 
   test('each recorded error of a span has its own', async () => {
-    const { explained } = traceOf({
-      failed: false,
-      thrown: [
-        ['cache is cold', a],
-        [deadlock, b],
-      ],
-    });
+    const explained = explainedOf(
+      traceOf({
+        failed: false,
+        thrown: [
+          ['cache is cold', a],
+          [deadlock, b],
+        ],
+      }),
+    );
     editor.files = new Map(Object.entries(files));
     const places = await findingPlaces(explained!, explained!.explanation.findings);
     expect(places.map((place) => place?.path)).toEqual(['a.js', 'b.js']);
@@ -279,7 +282,7 @@ test('a copied report has the relative path of a workspace file, and nothing els
   const trace = failureWith('Error\n    at secretFunction (/home/anna/src/db.js:3:1)');
   const reportIn = async (paths: string): Promise<string> => {
     editor.files = new Map(Object.entries(empty(paths)));
-    const places = await findingPlaces(trace.explained!, trace.explained!.explanation.findings);
+    const places = await findingPlaces(explainedOf(trace)!, explainedOf(trace)!.explanation.findings);
     return reportMarkdown(sharedExplanationOf(sharedCopy(trace))!, places);
   };
   const [matched, unmatched] = [await reportIn('src/db.js'), await reportIn('lib/db.js')];

@@ -6,6 +6,7 @@ import './seeds-panel';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
 import { grouped } from '../../../src/base/wording/count';
+import { statedSeed } from '../../../src/trace/origin';
 
 export interface SeedsPane {
   template(): TemplateResult;
@@ -20,7 +21,7 @@ export function createSeeds(store: Store, transport: Transport, onChange: () => 
       const { run } = store;
       return html`<fl-seeds-panel
         .state=${state}
-        .seed=${run?.info.header.seed}
+        .seed=${run && statedSeed(run.info.header)}
         @run-seeds=${(event: CustomEvent<{ readonly runs: number }>) => send({ what: 'run', runs: event.detail.runs })}
         @stop-seeds=${() => send({ what: 'stop' })}
         @find-seed=${() => send({ what: 'find' })}

@@ -13,6 +13,7 @@ import type { Transport } from '../../store/host/transport';
 import { focusDiagram } from '../../ui/keyboard/focus-diagram';
 import { icon } from '../../ui/icon';
 import { entryText, executionChoices, withProblems } from './execution-choices';
+import { sourceFormat } from '../../../src/trace/origin';
 
 /** Maximum number of executions in the dropdown. */
 const MAX_EXECUTIONS = 500;
@@ -129,7 +130,10 @@ export function createBanners(
   function executionsBanner(): TemplateResult | typeof nothing {
     const found = multipleExecutions(store.run);
     if (found === undefined) return nothing;
-    const { label, noun, countText, entries, current } = executionChoices(found, store.run?.info.header.source);
+    const { label, noun, countText, entries, current } = executionChoices(
+      found,
+      store.run && sourceFormat(store.run.info.header),
+    );
     const show = (index: number): void => {
       // A problem's worst trace may be beyond the entries.
       transport.send({ type: 'showExecution', ...(entries[index]?.choice ?? { execution: index + 1 }) });

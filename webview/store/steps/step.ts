@@ -1,6 +1,7 @@
 /** Navigation in a trace: the target of each move, and how the current step is found again after an edit. */
 import { firstWhere } from '../../../src/base/structures/binary-search';
 import { ORIGIN } from '../../../src/trace/compare/merged';
+import { statedSeed } from '../../../src/trace/origin';
 import { eventOfRow, isHidden, nearestVisible, rowCount, rowsBefore } from '../../../src/diagram/structure/rows';
 import type { Rows } from '../../../src/diagram/structure/rows';
 import { mainEventOf } from '../../../src/diagram/structure/moments';
@@ -204,7 +205,7 @@ export function signatureOf(columns: ViewColumns, step: number, explanation?: Ex
 
 /** Returns a key that distinguishes the runs of one file by seed, or by execution of a recording. */
 export function runKey({ header, executions }: DocumentInfo): string {
-  return `${header.seed ?? ''}/${executions?.trace ?? executions?.shown ?? ''}${executions?.isWhole === true ? '/whole' : ''}`;
+  return `${statedSeed(header) ?? ''}/${executions?.trace ?? executions?.shown ?? ''}${executions?.isWhole === true ? '/whole' : ''}`;
 }
 
 /** Returns true if the event at the signature's index still has the same time, kind, node and label. */

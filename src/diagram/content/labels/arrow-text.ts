@@ -7,6 +7,7 @@ import type { TextFrame } from '../text-frame';
 import { bodyValue } from '../../../trace/labels/body-value';
 import { operationOn } from './calls';
 import { markText } from '../../../trace/labels/mark-text';
+import { hasPayloads } from '../../../trace/origin';
 import { shortText } from '../../../base/wording/text';
 import { vectorOn } from '../clocks/vector-clocks';
 import { isRecord } from '../../../base/plain';
@@ -64,7 +65,7 @@ function ownText(frame: TextFrame, { send, end }: MessageRef, isLate: boolean): 
 function valueOf(frame: TextFrame, send: number): string {
   const { columns, info } = frame.scene;
   // The bodies of imported traces are metadata of the recording, and an inset already shows the payload.
-  if ((info.header.model === undefined && info.header.facts !== true) || frame.arrowInsets.has(send)) return '';
+  if (!hasPayloads(info.header) || frame.arrowInsets.has(send)) return '';
   const detail = detailIn(frame, send);
   const tags = info.header.show?.tags ?? {};
   const ends = [columns.nodes[columns.node[send]!]?.id, detail?.['to']];

@@ -4,6 +4,7 @@ import { hasTime, isTimed } from '../../scene/scene';
 import type { Scene } from '../../scene/scene';
 import { KIND } from '../../../trace/trace';
 import { isClusterLog } from '../../../trace/cluster/report';
+import { followsModel } from '../../../trace/origin';
 
 /** A message is slow if it takes this many times as long as another, and at least `MIN_DELAY_US` more. */
 const DELAY_FACTOR = 3;
@@ -21,8 +22,8 @@ export function latencyOf({ columns: { partner, t } }: Scene, delivery: number):
 
 /** A recording's corrected clock gives the whole time in transit to one direction of a call, which proves no delay. */
 function isWithinClockError(scene: Scene, delivery: number): boolean {
-  const { model, clocks, nodes } = scene.info.header;
-  if (model !== undefined || clocks === undefined) return false;
+  const { clocks, nodes } = scene.info.header;
+  if (followsModel(scene.info.header) || clocks === undefined) return false;
   const { node, partner } = scene.columns;
   const uncertaintyAt = (event: number): number => clocks[nodes[node[event]!]!.id]?.uncertainty ?? 0;
   const errorUs = uncertaintyAt(delivery) + uncertaintyAt(partner[delivery]!);
@@ -44,7 +45,7 @@ export function delayedDeliveries(scene: Scene, events: readonly number[]): Read
   const bySpeed = deliveries.toSorted((a, b) => latencyOf(scene, a) - latencyOf(scene, b));
   const byLink = new Map<string, number[]>();
   for (const end of bySpeed) addTo(byLink, linkOf(end), end);
-  const minUs = scene.info.header.model === undefined ? MIN_RECORDED_DELAY_US : MIN_DELAY_US;
+  const minUs = !followsModel(scene.info.header) ? MIN_RECORDED_DELAY_US : MIN_DELAY_US;
   const latencies = bySpeed.map((end) => latencyOf(scene, end));
   const usualUs = latencies[(latencies.length - 1) >> 1]!;
   const isConstant = 2 * latencies.filter((us) => us === usualUs).length > latencies.length;

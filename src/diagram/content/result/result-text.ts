@@ -1,6 +1,7 @@
 /** The words at the ring of a story, in the space-time diagram and in the sequence diagram. */
 import { truncatedLine } from '../../../base/wording/text';
 import { mainClause } from '../../../trace/labels/caption';
+import { followsModel } from '../../../trace/origin';
 import { MAX_RESULT_CHARS, resultOf } from '../../../trace/sentence';
 import type { Sentence } from '../../../trace/sentence';
 import { KIND } from '../../../trace/trace';
@@ -32,7 +33,7 @@ function violationText(scene: Scene, { event, kind }: Sentence): string {
   const { failures = {} } = info.header.show ?? {};
   if (Object.hasOwn(failures, id)) return truncatedLine(failures[id]!, MAX_RESULT_CHARS);
   const name = id.replace(/(?<=\p{L})[-_](?=\p{L})/gu, ' ');
-  if (info.header.model !== undefined) return truncatedLine(`violates “${name}”`, MAX_RESULT_CHARS);
+  if (followsModel(info.header)) return truncatedLine(`violates “${name}”`, MAX_RESULT_CHARS);
   // A recording can name the anomaly instead of the invariant, as in “two leaders”.
   return truncatedLine(`${kind === 'failure' ? 'violation' : 'finding'}: ${name}`, MAX_RESULT_CHARS);
 }

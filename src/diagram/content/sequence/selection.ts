@@ -2,6 +2,7 @@
 import { firstWhere } from '../../../base/structures/binary-search';
 import { grouped } from '../../../base/wording/count';
 import { isTimeoutName } from '../../../trace/missed';
+import { followsModel } from '../../../trace/origin';
 import { firstFindingEvent } from '../../../trace/span-report/reason-labels';
 import { STORY_KINDS } from '../../../trace/story/story';
 import { KIND, labelOf } from '../../../trace/trace';
@@ -75,7 +76,7 @@ function isMechanics(scene: Scene, event: number): boolean {
   if (scene.authoredLines !== undefined) return false;
   if (STORY_KINDS[kind] === 1 || kind === KIND.quorum || kind === KIND.clock) return false;
   if (kind === KIND.timer) return !details.description(event) && !isTimeoutName(labelOf(columns, event));
-  if (kind === KIND.vote) return scene.info.header.model !== undefined;
+  if (kind === KIND.vote) return followsModel(scene.info.header);
   if (kind !== KIND.state && kind !== KIND.disk) return true;
   if (columns.t[event] === 0 && columns.cause[event]! < 0) return true;
   return !details.description(event) && !hasSmallFigure(scene, event) && !('role' in details.get(event)!);

@@ -24,7 +24,7 @@ import { CONFLICT_NOTES, POOL_NOTE } from '../../../trace/span-report/overlaps';
 import type { BackgroundNote, Conflict } from '../../../trace/span-report/overlaps';
 import { togetherTitle } from '../../../trace/span-report/together';
 import type { DrawnRequest, Together } from '../../../trace/span-report/together';
-import { KIND, labelOf, setFacts } from '../../../trace/trace';
+import { KIND, labelOf, setOriginFacts } from '../../../trace/trace';
 import type { Trace } from '../../../trace/trace';
 import { mapSpans } from '../map';
 import type { MapOptions } from '../map';
@@ -94,7 +94,8 @@ export function* mapTogether(
     background: backgroundOf(conflicting?.conflict, explained.explanation),
   };
   builder.describe({ title: togetherTitle(together), show: { lanes: laneOrder(trace, requests) } });
-  setFacts(trace, {
+  setOriginFacts(trace, {
+    kind: 'spans',
     explained: {
       ...explained,
       explanation: { ...explanation, together },

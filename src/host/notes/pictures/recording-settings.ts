@@ -4,6 +4,7 @@ import type { Lanes, Times } from '../../../formats/format';
 import type { PictureScene } from '../../../rpc/picture';
 import { diagramOriginOf } from '../../../trace/authored-diagram';
 import { filePartOf, traceReference } from '../../../trace/file-parts';
+import { sourceFormat } from '../../../trace/origin';
 import { explainedOf } from '../../../trace/span-report/explained';
 import type { Explanation } from '../../../trace/span-report/explanation';
 import type { Trace } from '../../../trace/trace';
@@ -95,7 +96,7 @@ export function spanOf(trace: Trace, [key, ordinal]: Subtree): number {
   const span =
     spansWith(explanation, key)[ordinal] ??
     spansWith(explanation, key, recordedName)[ordinal] ??
-    (trace.header.source === 'rows' ? spansInOtherUnit(explanation, key, recordedName)[ordinal] : undefined);
+    (sourceFormat(trace.header) === 'rows' ? spansInOtherUnit(explanation, key, recordedName)[ordinal] : undefined);
   if (span === undefined) throw new Error('the trace no longer has its span');
   return span;
 }

@@ -4,6 +4,7 @@ import { MAX_CONTINUED_EVENTS } from '../../../kernel/longer-run';
 import type { Milestones } from '../../../scenario/run/milestones';
 import type { Scenario } from '../../../scenario/scenario';
 import type { StatedOutcome } from '../../../trace/compare/stated-outcome';
+import { statedSeed } from '../../../trace/origin';
 import type { Trace } from '../../../trace/trace';
 import { needsCounterExperiment, NO_COUNTER_EXPERIMENT } from '../../../why/counter-experiment';
 import { doubtsAbout } from '../../../why/outcome/change';
@@ -99,5 +100,7 @@ export async function continueRun(scenario: Scenario, cancellation: Cancellation
 
 /** Returns the scenario of a run with the seed of that run, which may be a trial seed. */
 export function scenarioAsRun({ scenario, trace }: LiveRun): Scenario | undefined {
-  return scenario && { ...scenario, world: { ...scenario.world, seed: trace.header.seed ?? scenario.world.seed } };
+  return (
+    scenario && { ...scenario, world: { ...scenario.world, seed: statedSeed(trace.header) ?? scenario.world.seed } }
+  );
 }

@@ -7,6 +7,7 @@ import { startSpread } from '../../../scenario/run/spread';
 import type { SpreadJob } from '../../../scenario/run/spread';
 import type { Scenario } from '../../../scenario/scenario';
 import type { SpreadData } from '../../../trace/figures/data';
+import { statedSeed } from '../../../trace/origin';
 import { inSlices } from '../../slices';
 import type { Cancellation } from '../../slices';
 import type { LiveRun } from '../../view/feed';
@@ -33,7 +34,7 @@ export function spreadJobOf({ scenario, trace }: Run, index: number): SpreadJob 
 export async function advanceSpread(run: Run, index: number): Promise<Requests['spread']['result']> {
   const job = spreadJobOf(run, index);
   if (job === undefined) return { done: true };
-  const { seed = 0 } = run.trace.header;
+  const seed = statedSeed(run.trace.header) ?? 0;
   const endMs = performance.now() + REQUEST_MS;
   const done = await inSlices(() => job.advance(seed), {
     get isCancellationRequested() {
@@ -46,7 +47,8 @@ export async function advanceSpread(run: Run, index: number): Promise<Requests['
 /** Completes every `spread` of a run for an export, and returns them by the index of their figure. */
 export async function completeSpreads(run: Run, cancellation: Cancellation): Promise<ReadonlyMap<number, SpreadData>> {
   const spreads = new Map<number, SpreadData>();
-  const { seed = 0, show } = run.trace.header;
+  const { show } = run.trace.header;
+  const seed = statedSeed(run.trace.header) ?? 0;
   for (const index of (show?.figures ?? []).keys()) {
     const job = spreadJobOf(run, index);
     if (job !== undefined && (await inSlices(() => job.advance(seed), cancellation)))

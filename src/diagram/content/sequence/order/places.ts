@@ -4,6 +4,7 @@ import { START, eventsAt, positionOf } from '../../../structure/positions';
 import type { Position } from '../../../structure/positions';
 import { KIND, triggerOf } from '../../../../trace/trace';
 import { movedEventsOf } from '../messages/call-order';
+import { followsModel } from '../../../../trace/origin';
 
 /** The order of the statements that belong to one event. A note is outside the bars that end or start at it. */
 const PHASE = {
@@ -68,6 +69,6 @@ export function placeOfEffect(frame: TextFrame, node: number, at: Position, even
 
 /** Returns undefined for a recording, whose equal timestamps do not prove that two events are simultaneous. */
 export function timeOfPlace({ scene: { columns, info } }: TextFrame, { at, event }: Place): number | undefined {
-  if (info.header.model === undefined) return undefined;
+  if (!followsModel(info.header)) return undefined;
   return at === START ? -Infinity : columns.t[event];
 }

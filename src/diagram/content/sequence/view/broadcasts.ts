@@ -3,6 +3,7 @@ import { triggerOf } from '../../../../trace/trace';
 import type { Scene } from '../../../scene/scene';
 import type { ArrowRow, EntryList, NoteRow, Row } from '../rows';
 import type { Arrow, Statement } from '../statements';
+import { followsModel } from '../../../../trace/origin';
 
 /** Moves each message of a broadcast above the effects that its other messages have at the same instant. */
 export function withAdjacentBroadcasts(scene: Scene, statements: readonly Statement[]): Statement[] {
@@ -50,7 +51,7 @@ function looksAlike(above: ArrowRow, row: ArrowRow): boolean {
 
 function isSameBroadcast({ columns, info }: Scene, a: Arrow | ArrowRow, b: Arrow | ArrowRow): boolean {
   const [first = -1, second = -1] = [a.send, b.send];
-  if (info.header.model === undefined || first < 0 || second < 0 || a.to === b.to) return false;
+  if (!followsModel(info.header) || first < 0 || second < 0 || a.to === b.to) return false;
   return triggerOf(columns, first) === triggerOf(columns, second) && a.paragraphs.join() === b.paragraphs.join();
 }
 
