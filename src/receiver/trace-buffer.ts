@@ -2,6 +2,7 @@
  * A bounded buffer of received traces. When it is full, it trims a very large trace, or else evicts traces. They are
  * evicted whole, because a partial trace would show responses as missing.
  */
+import { createResendFilter } from '../spans/resent-logs';
 import type { Log, Span } from '../spans/span';
 import { hasFailed } from '../spans/span-error';
 import { identityOf } from '../spans/trace-groups';
@@ -76,6 +77,7 @@ interface Trace extends BufferedTrace {
 export function createTraceBuffer(limits: TraceBufferLimits = LIMITS): TraceBuffer {
   const traces = new Map<string, Trace>();
   const oversized = new Set<Trace>();
+  const resends = createResendFilter();
   let spans = 0;
   let logs = 0;
   let bytes = 0;
@@ -102,6 +104,7 @@ export function createTraceBuffer(limits: TraceBufferLimits = LIMITS): TraceBuff
   const evict = (trace: Trace, leavesGap: boolean): void => {
     remove(trace);
     if (leavesGap) for (const span of trace.spans) noteDropped(span);
+    for (const log of trace.logs) resends.forget(log);
     if (trace.spans.length > 0) evicted.traces++;
     spans -= trace.spans.length;
     logs -= trace.logs.length;
@@ -124,6 +127,7 @@ export function createTraceBuffer(limits: TraceBufferLimits = LIMITS): TraceBuff
     trace.spans = trace.spans.filter((span) => keptSpans.has(span));
     trace.linking = trace.linking.filter((span) => keptSpans.has(span));
     trace.byId = new Map(trace.spans.map((span) => [span.id, span]));
+    for (const log of trace.logs.slice(0, droppedLogs)) resends.forget(log);
     trace.logs = trace.logs.slice(droppedLogs);
     const dropped = before - recordsOf(trace);
     const freedBytes = (trace.bytes * dropped) / before;
@@ -215,10 +219,14 @@ export function createTraceBuffer(limits: TraceBufferLimits = LIMITS): TraceBuff
       requests++;
       // Log records without a trace are grouped by request, and evicted together.
       for (const log of records.logs) {
+        if (!resends.isNew(log)) continue;
         const trace = reserve(log.trace ?? `request ${requests}`, log.trace ?? '', bytesPerRecord, chooseEviction);
         trace?.logs.push(log);
         if (trace !== undefined) logs++;
-        else rejected++;
+        else {
+          rejected++;
+          resends.forget(log);
+        }
       }
       allRejected += rejected;
       return rejected;

@@ -4,18 +4,25 @@
  */
 import { addTo } from '../base/structures/collections';
 import { memoize } from '../base/structures/memoize';
+import { grouped } from '../base/wording/count';
 import { isAwaitedBy } from './enclosing-links';
 import type { Link, Span } from './span';
+import { hasFailed } from './span-error';
 
 export interface LinkedTraces {
   /** The traces that are shown with a request, by the id of its trace. */
   readonly consumersOf: ReadonlyMap<string, readonly string[]>;
   /** The traces that are shown only with a request. */
   readonly joined: ReadonlySet<string>;
+  /** Returns a sentence if a limit leaves out traces that are linked to a request. It visits all of them. */
+  readonly holeOf: (trace: string) => string | undefined;
 }
 
 /** Returns the spans of a trace, or undefined if it is missing. */
 type SpansOf = (trace: string) => readonly Span[] | undefined;
+
+/** The traces that link to each trace. */
+type Links = ReadonlyMap<string, readonly string[]>;
 
 const MAX_TRACES_PER_GROUP = 100;
 /** A consumer stays alone if its copies in all its requests would have more spans than this. */
@@ -36,22 +43,41 @@ export function linkTraces(linking: readonly Span[], spansOf: SpansOf): LinkedTr
       targetsOf.set(span.trace, (targetsOf.get(span.trace) ?? new Set<string>()).add(link.trace));
     }
   const sourcesOf = new Map<string, string[]>();
+  const oversizedOf = new Map<string, string[]>();
   for (const trace of [...targetsOf.keys()].sort()) {
     const targets = targetsOf.get(trace)!;
-    if ((targets.size - 1) * spansOf(trace)!.length > MAX_REPEATED_SPANS) consumers.delete(trace);
-    else for (const target of targets) addTo(sourcesOf, target, trace);
+    const isOversized = (targets.size - 1) * spansOf(trace)!.length > MAX_REPEATED_SPANS;
+    if (isOversized) consumers.delete(trace);
+    for (const target of targets) addTo(isOversized ? oversizedOf : sourcesOf, target, trace);
   }
+  const hasFailure = (trace: string): boolean => spansOf(trace)!.some(hasFailed);
+  const failingSources = memoize<void, Links>(() => linksToFailures(targetsOf, sourcesOf, hasFailure));
   const consumersOf = new Map<string, string[]>();
   const joined = new Set<string>();
   const targets = [...sourcesOf.keys()];
   // A consumer that no request reaches is in a cycle of links, or beyond the limit of a group.
   for (const head of [...targets.filter((trace) => !consumers.has(trace)), ...targets]) {
     if (consumersOf.has(head) || joined.has(head)) continue;
-    const members = reachedFrom(head, sourcesOf);
+    const members = membersOf(head, sourcesOf, failingSources);
     consumersOf.set(head, members);
     for (const member of members) if (consumers.has(member) && !consumersOf.has(member)) joined.add(member);
   }
-  return { consumersOf, joined };
+  const holeOf = (head: string): string | undefined => {
+    const linked = new Set([head]);
+    for (const trace of linked)
+      for (const links of [sourcesOf, oversizedOf]) for (const source of links.get(trace) ?? []) linked.add(source);
+    for (const shown of [head, ...(consumersOf.get(head) ?? [])]) linked.delete(shown);
+    return linked.size === 0 || joined.has(head) ? undefined : omissionText([...linked], hasFailure);
+  };
+  return { consumersOf, joined, holeOf };
+}
+
+function omissionText(omitted: readonly string[], hasFailure: (trace: string) => boolean): string {
+  const failed = omitted.filter(hasFailure).length;
+  const reason = 'left out, because of the limits for one request';
+  if (omitted.length === 1) return `1 linked trace is ${reason}. It has ${failed === 0 ? 'no' : 'a'} failed span.`;
+  const failures = failed === 0 ? 'None of them has' : `${grouped(failed)} of them ${failed === 1 ? 'has' : 'have'}`;
+  return `${grouped(omitted.length)} linked traces are ${reason}. ${failures} a failed span.`;
 }
 
 function isServerRoot({ kind, parent }: Span): boolean {
@@ -65,13 +91,45 @@ function isCalledBy(server: Span, { trace, id }: Link, spansOf: SpansOf): boolea
   );
 }
 
-/** Returns the traces that link to `head`, directly or not, nearest first. */
-function reachedFrom(head: string, sourcesOf: ReadonlyMap<string, readonly string[]>): string[] {
-  const reached = new Set([head]);
+/** Returns the traces that link to `head`, directly or not. If they exceed the limit, the failures come first. */
+function membersOf(head: string, sourcesOf: Links, failingSources: () => Links): string[] {
+  const nearest = withNearest(new Set([head]), sourcesOf, MAX_TRACES_PER_GROUP + 1);
+  if (nearest.size <= MAX_TRACES_PER_GROUP) return [...nearest].slice(1);
+  const failing = new Set([head]);
+  // Depth first, because a failed job is shown only with the traces between it and the request.
+  const visit = (trace: string): void => {
+    for (const source of failingSources().get(trace) ?? []) {
+      if (failing.size >= MAX_TRACES_PER_GROUP) return;
+      if (failing.size < failing.add(source).size) visit(source);
+    }
+  };
+  visit(head);
+  return [...withNearest(failing, sourcesOf, MAX_TRACES_PER_GROUP)].slice(1);
+}
+
+/** Adds the traces that link to those in the set, nearest first, until it has `size` traces. */
+function withNearest(reached: Set<string>, sourcesOf: Links, size: number): Set<string> {
   for (const trace of reached)
     for (const source of sourcesOf.get(trace) ?? []) {
-      if (reached.size >= MAX_TRACES_PER_GROUP) break;
+      if (reached.size >= size) return reached;
       reached.add(source);
     }
-  return [...reached].slice(1);
+  return reached;
+}
+
+/** Returns the links through which a failed span is reached. Those with the shortest way come first. */
+function linksToFailures(
+  targetsOf: ReadonlyMap<string, ReadonlySet<string>>,
+  sourcesOf: Links,
+  hasFailure: (trace: string) => boolean,
+): Links {
+  const sources = new Set([...sourcesOf.values()].flat());
+  const failing = new Set([...sources].filter(hasFailure).sort());
+  const links = new Map<string, string[]>();
+  for (const trace of failing)
+    for (const target of targetsOf.get(trace)!) {
+      addTo(links, target, trace);
+      if (sources.has(target)) failing.add(target);
+    }
+  return links;
 }

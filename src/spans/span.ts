@@ -74,10 +74,12 @@ export interface Process {
 export interface SpanIds {
   /** Returns the index of the first span with these ids, or -1. */
   first(trace: string, id: string): number;
-  /** Returns the index of the next span with the same ids, or -1. The list ends after `MAX_WITH_SAME_ID` spans. */
+  /** Returns the index of the next span with the same ids, or -1. The list ends after `SPAN_LIMITS.sameId` spans. */
   next(index: number): number;
   /** Returns whether no earlier span has the ids of this one. */
   isFirst(index: number): boolean;
+  /** True if that limit ends a list early. */
+  readonly isTruncated: boolean;
 }
 
 /** Compares processes by their identifiers, because each export batch has its own `Process` object. */

@@ -4,8 +4,10 @@ import { countText } from '../base/wording/count';
 import { SLICE, inRanges } from '../base/job';
 import { readAllFacts } from './facts/join-facts';
 import { linkTraces } from './linked-traces';
+import type { LinkedTraces } from './linked-traces';
 import { withoutParentCycles } from './parent-cycles';
 import type { Span, SpanIds } from './span';
+import { SPAN_LIMITS } from '../trace/span-report/limits';
 
 export interface TraceGroups {
   /** The spans of each request, followed by those of its consumers. Largest first, then by start time. */
@@ -14,10 +16,8 @@ export interface TraceGroups {
   readonly traces: ReadonlyMap<string, readonly Span[]>;
   /** Number of duplicate spans that were dropped. */
   readonly repeated: number;
+  readonly linkHoleOf: LinkedTraces['holeOf'];
 }
-
-/** Bounds the search for a parent if a faulty tracer gives one id to many spans. */
-const MAX_WITH_SAME_ID = 32;
 
 export function* groupTraces(recorded: readonly Span[]): Generator<void, TraceGroups> {
   const ids = yield* indexSpanIds(recorded);
@@ -53,7 +53,7 @@ export function* groupTraces(recorded: readonly Span[]): Generator<void, TraceGr
       if (span.links.length > 0) linked.push(span);
     }
   });
-  const { consumersOf, joined } = linkTraces(linked, (id) => traces.get(id));
+  const { consumersOf, joined, holeOf } = linkTraces(linked, (id) => traces.get(id));
   const groups = [...traces]
     .filter(([id]) => !joined.has(id))
     .map(([id, own]) => {
@@ -62,7 +62,7 @@ export function* groupTraces(recorded: readonly Span[]): Generator<void, TraceGr
       return { spans: consumers === undefined ? own : [...own, ...consumers], start };
     })
     .sort((a, b) => b.spans.length - a.spans.length || a.start - b.start || 0);
-  return { groups: groups.map((group) => group.spans), traces, repeated };
+  return { groups: groups.map((group) => group.spans), traces, repeated, linkHoleOf: holeOf };
 }
 
 /** A server span can have the id of its client span as both its id and its parent, which is no cycle. */
@@ -98,16 +98,21 @@ export function* indexSpanIds(spans: readonly Span[]): Generator<void, SpanIds> 
     slots[slot] = i;
     if (i % SLICE === SLICE - 1) yield;
   }
+  let isTruncated = false;
   const position = new Int32Array(spans.length);
   for (let i = 0; i < spans.length; i++) {
     if (next[i]! < 0) continue;
     position[next[i]!] = position[i]! + 1;
-    if (position[i]! + 1 >= MAX_WITH_SAME_ID) next[i] = -1;
+    // This bounds the search for a parent if a faulty tracer gives one id to many spans.
+    if (position[i]! + 1 < SPAN_LIMITS.sameId) continue;
+    next[i] = -1;
+    isTruncated = true;
   }
   return {
     first: (trace, id) => slots[slotOf(trace, id)]!,
     next: (index) => next[index]!,
     isFirst: (index) => position[index] === 0,
+    isTruncated,
   };
 }
 

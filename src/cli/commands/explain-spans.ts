@@ -3,7 +3,6 @@ import { runToEnd } from '../../base/job';
 import { analyzeSpans } from '../../span-analysis/analyze';
 import { explanationJson } from '../../span-analysis/json';
 import { problemSectionLines } from '../../span-analysis/lists/problem-section';
-import { truncatedTraceNotes } from '../../formats/spans/truncated-trace';
 import { chooseTrace, compareWithFile } from '../../formats/spans/span-file';
 import { compareWithTypical } from '../../span-analysis/trace-list';
 import type { SpanReadOptions } from '../../formats/spans/read';
@@ -76,7 +75,7 @@ export async function explainSpans(input: ExplainInput, args: Args, io: Io): Pro
   const comparison = runToEnd(
     otherFile ? compareWithFile(analysis, otherFile) : compareWithTypical(analysis, file.traces),
   );
-  const holes = [...new Set([...input.reader.trace.holes, ...truncatedTraceNotes(spans)])];
+  const holes = [...new Set([...input.reader.trace.holes, ...file.holesOf(spans)])];
   const whole = { ...analysis, comparison, holes };
   const selected = spans.findIndex(hasSpan);
   const explanation = selected < 0 ? whole : runToEnd(focusOn(whole, selected));

@@ -17,11 +17,13 @@ import type { Input, ReadContext } from '../io/reader';
 import { statedFileHole, statedTraceHoles, truncatedTraceNotes } from './truncated-trace';
 import { earlierGroupOf } from './earlier-group';
 import { mapSpans } from './map';
+import { createResendFilter } from '../../spans/resent-logs';
 import { traceGroupName, groupTraces, rootOf } from '../../spans/trace-groups';
 import type { Log, Span } from '../../spans/span';
 import type { FilePart } from '../../trace/file-parts';
 import { chooseTrace } from './span-file';
 import type { ChosenTrace, SpanFile } from './span-file';
+import { MAX_FILE_SPANS, TOO_MANY_SPANS } from './span-limit';
 import { mapTogether } from './together/map-together';
 import { groupsOfReference, togetherPart, traceIdsOf, tracePart } from './trace-part';
 
@@ -54,6 +56,7 @@ export function createSpansReader<T = JsonStream>(
   return createReader(source, options, input, function* read(value, context) {
     const spans: Span[] = [];
     for (const span of spansOf(value, context)) {
+      if (spans.length === MAX_FILE_SPANS) return context.error(TOO_MANY_SPANS);
       const hole = statedFileHole(span);
       if (hole !== undefined) context.recordedHole(hole);
       if (spans.push(span) % SLICE === 0) yield;
@@ -65,11 +68,17 @@ export function createSpansReader<T = JsonStream>(
       return;
     }
     warnOfUnknownStatuses(spans, context);
-    const { groups, traces: spansOfTraces, repeated } = yield* groupTraces(spans);
-    const allLogs = logsOf(value);
+    const { groups, traces: spansOfTraces, repeated, linkHoleOf } = yield* groupTraces(spans);
+    const holesOf = (group: readonly Span[]): string[] =>
+      [...truncatedTraceNotes(group), linkHoleOf(group[0]!.trace)].filter((hole) => hole !== undefined);
+    const addTraceHoles = (group: readonly Span[]): void => {
+      const holes = holesOf(group);
+      if (holes.length > 0) addHoles(holes, statedTraceHoles(group), context);
+    };
+    const allLogs = yield* withoutResentLogs(logsOf(value));
     if (options.onSpans !== undefined) {
       const traces = yield* listTraces(groups, allLogs);
-      return options.onSpans({ traces, logs: allLogs, problems: [...context.problems.listed] });
+      return options.onSpans({ traces, logs: allLogs, problems: [...context.problems.listed], holesOf });
     }
     const listed = groups.length > 1 ? yield* listTraces(groups, allLogs) : undefined;
     const ordered = listed?.map((trace) => trace.spans) ?? groups;
@@ -89,7 +98,7 @@ export function createSpansReader<T = JsonStream>(
     if (listed !== undefined && named !== undefined && named.length > 1) {
       setFacts(context.builder.trace, { filePart: togetherPart(filePart, options.part!) });
       const requests = named.map((index) => listed[index]!);
-      for (const request of requests) addTruncation(request.spans, context);
+      for (const request of requests) addTraceHoles(request.spans);
       const holes = context.holes();
       return yield* mapTogether(requests, context.builder, { others: listed, holes, onHole: context.hole });
     }
@@ -119,7 +128,7 @@ export function createSpansReader<T = JsonStream>(
       allLogs.filter(({ trace }) => (trace === undefined ? isOnlyGroup : ids.has(trace)));
     const logs = logsIn(traces, groups.length === 1);
     yield;
-    addTruncation(chosen, context);
+    addTraceHoles(chosen);
     const notes = yield* mapSpans(chosen, context.builder, {
       holes: context.holes(),
       onHole: context.hole,
@@ -141,9 +150,13 @@ export function createSpansReader<T = JsonStream>(
   });
 }
 
-function addTruncation(spans: readonly Span[], context: ReadContext): void {
-  const holes = truncatedTraceNotes(spans);
-  if (holes.length > 0) addHoles(holes, statedTraceHoles(spans), context);
+function* withoutResentLogs(logs: readonly Log[]): Generator<void, Log[]> {
+  const resends = createResendFilter();
+  const kept: Log[] = [];
+  yield* inRanges(logs.length, (from, to) => {
+    for (const log of logs.slice(from, to)) if (resends.isNew(log)) kept.push(log);
+  });
+  return kept;
 }
 
 function addHoles(holes: readonly string[], recorded: readonly string[], { hole, recordedHole }: ReadContext): void {

@@ -14,6 +14,8 @@ export interface SpanFile {
   readonly traces: readonly ListedTrace[];
   readonly logs: readonly Log[];
   readonly problems: readonly Problem[];
+  /** Returns what the spans of one of its traces lack. */
+  readonly holesOf: (spans: readonly Span[]) => string[];
 }
 
 export interface ChosenTrace {
