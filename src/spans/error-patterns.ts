@@ -69,6 +69,12 @@ export const INTERRUPTED = anyOf(
   THREAD_INTERRUPTED,
 );
 
+/** The interruptions that only report a broken connection. Its other end may be the caller, or a callee that crashed. */
+export const DISCONNECTED = anyOf(CONNECTION_LOST, /disconnect|conn(?:ection)?[ _]?(?:was )?abort/i);
+
+/** Errors that name the caller as the side that left, such as Tomcat's `ClientAbortException`. */
+export const CALLER_LEFT = /client[ _]?(?:closed|abort|disconnect)|deadline/i;
+
 /** Go's `driver.ErrSkip`: the driver did not send the statement, and `database/sql` prepares it instead. */
 export const DRIVER_SKIP = /driver: skip fast-path/i;
 

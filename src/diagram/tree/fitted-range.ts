@@ -13,10 +13,13 @@ const MIN_ROOT_SHARE = 0.25;
  * bars. The candidates are the whole trace, the rows in view, and the request that contains the current row. A range
  * must show half of the rows.
  */
-export function fittedRange(rows: TreeRows, whole: TimeRange, inView: Int32Array, current: number): TimeRange {
+export function fittedRange(rows: TreeRows, extent: TimeRange, inView: Int32Array, current: number): TimeRange {
   const { start, end, us } = rows;
-  if (us[0]! >= (whole.end - whole.start) * MIN_ROOT_SHARE) return whole;
   const timed = Array.from(inView).filter((row) => isTimed(rows, row));
+  // A folded row shows how long its spans continue, but nothing shows one whose clock is behind.
+  const firstUs = timed.reduce((first, row) => Math.min(first, start[row]!), start[0]!);
+  const whole = firstUs > extent.start && firstUs < extent.end ? { start: firstUs, end: extent.end } : extent;
+  if (us[0]! >= (whole.end - whole.start) * MIN_ROOT_SHARE) return whole;
   if (timed.length === 0) return whole;
   const candidates = [whole, rangeOf(rows, timed)];
   if (timed.includes(current)) candidates.push(rangeOf(rows, [outermostAround(rows, current)]));

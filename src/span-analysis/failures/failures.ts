@@ -6,13 +6,16 @@ import { DISCONNECT_LEAD_NS } from '../../spans/call-outcomes';
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { SpanError } from '../../trace/span-report/explanation';
 import { sortSpans } from '../../trace/span-report/sort-spans';
-import { causeOf, isInterruption, isMiss, reasonOf } from './causes';
+import { causeOf, isBareDisconnect, isInterruption, isMiss, reasonOf } from './causes';
 import { sourcesOf } from './failure-sources';
 import { messagePattern } from './message-pattern';
 import { isHandler } from '../repeats/reruns';
 import type { Retries } from '../repeats/retries';
 import { hasFlag, spansWith } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
+
+/** A cancellation closes the connections of its work within this time. One that breaks later has its own cause. */
+const MAX_DISCONNECT_DELAY_NS = 100e6;
 
 export interface FailureGroup {
   /** In order of their start. */
@@ -194,6 +197,8 @@ function harmlessFailures(graph: SpanGraph, cause: Int32Array): (span: number) =
   const { spans, order, parent, scope, role, end } = graph;
   /** The earliest time at which a caller above each span gave up. */
   const abandonedAt = new Float64Array(order.length).fill(Infinity);
+  /** The time at which the nearest such caller gave up. */
+  const nearestLeftAt = abandonedAt.slice();
   /** The outermost span that each failure made fail, or -1. */
   const effect = new Int32Array(order.length).fill(-1);
   for (let n = 0; n < order.length; n++) {
@@ -203,7 +208,14 @@ function harmlessFailures(graph: SpanGraph, cause: Int32Array): (span: number) =
     if (up < 0 || role[i] === SPAN_ROLE.consumer) continue;
     const isCallee = role[i] === SPAN_ROLE.server && hasFlag(graph, up, SPAN_FLAG.abandoned);
     abandonedAt[i] = isCallee ? Math.min(abandonedAt[up]!, end[up]!) : abandonedAt[up]!;
+    nearestLeftAt[i] = isCallee ? end[up]! : nearestLeftAt[up]!;
   }
+  const followsLeaving = (span: number, leftAt: number): boolean =>
+    end[span]! >= leftAt - DISCONNECT_LEAD_NS &&
+    (end[span]! <= leftAt + MAX_DISCONNECT_DELAY_NS || !isBareDisconnect(spans[span]!));
+  const isAbandonedWork = (span: number): boolean =>
+    (followsLeaving(span, abandonedAt[span]!) || followsLeaving(span, nearestLeftAt[span]!)) &&
+    isInterruption(spans[span]!);
   const isNotFound = (span: number): boolean => {
     const outer = scope[span]!;
     const isInner = role[span] === SPAN_ROLE.internal && !hasFlag(graph, span, SPAN_FLAG.call);
@@ -216,5 +228,5 @@ function harmlessFailures(graph: SpanGraph, cause: Int32Array): (span: number) =
     hasFlag(graph, span, SPAN_FLAG.cancelled) ||
     sendsErrorResponse(graph, span) ||
     (isNotFound(span) && (effect[span]! < 0 || isNotFound(effect[span]!))) ||
-    (end[span]! >= abandonedAt[span]! - DISCONNECT_LEAD_NS && isInterruption(spans[span]!));
+    isAbandonedWork(span);
 }
