@@ -70,6 +70,7 @@ export function explanationJson(explanation: Explanation, spans: readonly Span[]
       against: {
         trace: comparison.other.trace,
         ms: toMs(comparison.other.us),
+        medianOf: comparison.medianOf,
         time: comparison.time.map(({ service, name, within, us, otherUs }) => ({
           service,
           name,

@@ -10,6 +10,7 @@
  */
 
 import { addTo } from '../base/structures/collections';
+import { SPAN_LIMITS } from '../trace/span-report/limits';
 
 /** The clock of `to` is between `min` and `max` nanoseconds ahead of the clock of `from`. */
 export interface ClockBound {
@@ -40,9 +41,6 @@ interface ConstraintGraph {
   /** `from` and `to` are indexes into `lanes`. */
   readonly edges: readonly ClockBound[];
 }
-
-/** Maximum number of lanes in the shortest-path computation, which is cubic. */
-const MAX_LANES = 300;
 
 /**
  * Estimates the offsets. `machines[lane]` holds the machines of a lane; a lane with several has no single clock. With
@@ -91,8 +89,17 @@ function mergeBounds(bounds: readonly ClockBound[]): ClockBound[] {
   return [...pairs.values()];
 }
 
+/** Returns whether the estimate leaves out lanes, because the shortest-path computation is cubic. */
+export function exceedsClockLimit(bounds: readonly ClockBound[], root: number): boolean {
+  return boundedLanes(mergeBounds(bounds), root).length > SPAN_LIMITS.clocks;
+}
+
+function boundedLanes(bounds: readonly ClockBound[], root: number): number[] {
+  return [...new Set([root, ...bounds.flatMap(({ from, to }) => [from, to])])];
+}
+
 function graphOf(bounds: readonly ClockBound[], root: number): ConstraintGraph {
-  const lanes = [...new Set([root, ...bounds.flatMap(({ from, to }) => [from, to])])].slice(0, MAX_LANES);
+  const lanes = boundedLanes(bounds, root).slice(0, SPAN_LIMITS.clocks);
   const indexOf = new Map(lanes.map((lane, n) => [lane, n]));
   const edges = bounds.flatMap(({ from, to, min, max }) => {
     const [a, b] = [indexOf.get(from), indexOf.get(to)];

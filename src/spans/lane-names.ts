@@ -5,6 +5,7 @@
 import { nodeName } from '../trace/names';
 import { textOf } from './attributes';
 import type { Process } from './span';
+import { SPAN_LIMITS } from '../trace/span-report/limits';
 
 export interface LaneNames {
   readonly nameOf: (process: Process) => string;
@@ -12,12 +13,14 @@ export interface LaneNames {
   readonly instanceNames: ReadonlySet<string>;
   /** True if any service has instances that could get their own lanes. */
   readonly hasInstances: boolean;
+  /** The services with too many instances for a lane each. */
+  readonly crowded: ReadonlySet<string>;
   /** Notes for the user on processes that share a lane. */
   readonly notes: readonly string[];
 }
 
 /** A service with more instances than this gets a single lane. */
-export const MAX_INSTANCES = 16;
+export const MAX_INSTANCES = SPAN_LIMITS.instances;
 export const IP_ADDRESS = /^(?:\d{1,3}(?:\.\d{1,3}){3}|[0-9a-f:]*:[0-9a-f:]*)(?::\d+)?$/i;
 const LOOPBACK = /^(?:127\.|::1$|0\.0\.0\.0)/;
 
@@ -41,12 +44,14 @@ export function laneNamesOf(
   const names = new Map<Process, string>();
   const instanceNames = new Set<string>();
   const notes: string[] = [];
+  const crowded = new Set<string>();
   let hasInstances = false;
   for (const [service, members] of servicesOf(processes.values())) {
     const instances = instancesOf(service, members);
     const count = [...instances.keys()].filter((name) => name !== service).length;
     const isSplit = count > 1 && count <= MAX_INSTANCES;
     hasInstances ||= isSplit;
+    if (count > MAX_INSTANCES) crowded.add(service);
     if (count > MAX_INSTANCES && !byService) notes.push(`The ${count} instances of ${service} share one lane.`);
     for (const [instance, group] of instances) {
       const name = isSplit && !byService ? instance : service;
@@ -54,7 +59,7 @@ export function laneNamesOf(
       for (const process of group) names.set(process, name);
     }
   }
-  return { nameOf: (process) => names.get(firstOf.get(process)!)!, instanceNames, hasInstances, notes };
+  return { nameOf: (process) => names.get(firstOf.get(process)!)!, instanceNames, hasInstances, crowded, notes };
 }
 
 /** Groups processes by service. A service name is unique only within its namespace, and is case-insensitive. */

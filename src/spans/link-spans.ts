@@ -11,7 +11,7 @@ import { callOutcomesOf } from './call-outcomes';
 import type { CallOutcomes } from './call-outcomes';
 import { withCancelledCalls } from './cancelled-calls';
 import { clockBoundsOf } from './clock-bounds';
-import { estimateClocks } from './clocks';
+import { estimateClocks, exceedsClockLimit } from './clocks';
 import type { ClockBound, ClockEstimate } from './clocks';
 import { lanesOf } from './lanes';
 import type { Lanes } from './lanes';
@@ -22,6 +22,7 @@ import type { Log, Span, SpanIds } from './span';
 import { pairSpans } from './span-pairs';
 import type { SpanPairs } from './span-pairs';
 import { indexSpanIds, rootOf } from './trace-groups';
+import type { SpanLimit } from '../trace/span-report/limits';
 
 export interface LinkOptions {
   /** Decides outcomes and clocks as releases up to 0.14.0 did, whose notes and links count the resulting events. */
@@ -46,14 +47,13 @@ export interface LinkedSpans {
   readonly clocks: ClockEstimate;
   /** Returns how far a lane's clock is ahead, in nanoseconds. */
   readonly clockOffset: (lane: number) => number;
+  readonly limits: readonly SpanLimit[];
 }
 
 /** The JavaScript SDK records span start times in whole milliseconds. */
 export const START_PRECISION_NS = 1e6;
 /** A busy server may end its span this long after its response has arrived. */
 const MAX_END_DELAY_NS = 10e6;
-/** Max number of connections and result sets that are open around one span. */
-const MAX_HOLDERS = 8;
 
 export function* linkSpans(
   all: readonly Span[],
@@ -78,7 +78,8 @@ export function* linkSpans(
   const tree = treeOf(withoutHolders(parentsOf(spans, pairs, root), facts));
   yield;
   const asRecorded: Overhangs = hasEarlierRules ? new Map() : yield* overhangsOf(spans, pairs, tree, () => 0);
-  const clocks = clocksOf(yield* clockBoundsOf(spans, lanes, pairs, asRecorded), lanes, hasEarlierRules);
+  const bounds = yield* clockBoundsOf(spans, lanes, pairs, asRecorded);
+  const clocks = clocksOf(bounds, lanes, hasEarlierRules);
   const offsets = new Map(clocks.shifted.map(({ lane, offset }) => [lane, offset]));
   const clockOffset = (lane: number): number => offsets.get(lane) ?? 0;
   yield;
@@ -99,7 +100,22 @@ export function* linkSpans(
     overhangs,
     clocks,
     clockOffset,
+    limits: reachedLimits(ids, pairs, lanes, bounds),
   };
+}
+
+function reachedLimits(ids: SpanIds, pairs: SpanPairs, { lanes }: Lanes, bounds: readonly ClockBound[]): SpanLimit[] {
+  const limits: SpanLimit[] = [];
+  if (ids.isTruncated) limits.push('sameId');
+  if (pairs.skipsSiblings) limits.push('siblingCalls');
+  // The limits of the clocks change nothing if the recorded times fit.
+  const skewed = bounds.filter(({ min, max }) => min > START_PRECISION_NS || max < -START_PRECISION_NS);
+  if (skewed.length === 0) return limits;
+  if (exceedsClockLimit(bounds, 0)) limits.push('clocks');
+  const hasManyClocks = (lane: number): boolean =>
+    lanes[lane]!.hasManyInstances === true && lanes[lane]!.machines.size > 1;
+  if (skewed.some(({ from, to }) => hasManyClocks(from) || hasManyClocks(to))) limits.push('instances');
+  return limits;
 }
 
 /** A span that is only linked to the work around it can have the same start, and so be taken for the root. */
@@ -136,9 +152,16 @@ function withoutHolders(parent: Int32Array, facts: readonly SpanFacts[]): Int32A
     const { part, db } = facts[span]!;
     return part === 'connection' || part === 'fetch' || db?.acquiredAt !== undefined;
   };
-  for (let span = 0; span < parent.length; span++)
-    for (let depth = 0; depth < MAX_HOLDERS && parent[parent[span]!]! >= 0 && isHolder(parent[span]!); depth++)
-      parent[span] = parent[parent[span]!]!;
+  for (let span = 0; span < parent.length; span++) {
+    let handler = parent[span]!;
+    while (handler >= 0 && parent[handler]! >= 0 && isHolder(handler)) handler = parent[handler]!;
+    // The holders on the way move too, so that each is passed once.
+    for (let at = span; parent[at] !== handler;) {
+      const holder = parent[at]!;
+      parent[at] = handler;
+      at = holder;
+    }
+  }
   return parent;
 }
 

@@ -5,10 +5,9 @@ import { enclosingTarget } from './enclosing-links';
 import type { Lanes } from './lanes';
 import { isEnqueue } from './queues';
 import type { Span, SpanIds } from './span';
+import { SPAN_LIMITS } from '../trace/span-report/limits';
 
 const SLICE = 10_000;
-/** Max number of client spans under one parent among which the caller of a sibling server span is looked for. */
-const MAX_SIBLING_CLIENTS = 1000;
 
 export interface SpanPairs {
   /**
@@ -26,6 +25,8 @@ export interface SpanPairs {
   readonly sentBy: ReadonlyMap<number, number>;
   /** The server spans whose client span is their sibling, which is a guess by time. */
   readonly siblingServers: readonly number[];
+  /** True if such a server span has too many sibling calls for that guess. */
+  readonly skipsSiblings: boolean;
   /** 1 for each span that is part of a pair. */
   readonly paired: Uint8Array;
 }
@@ -55,7 +56,8 @@ export function* pairSpans(spans: readonly Span[], ids: SpanIds, { of: lane }: L
     }
   }
   const siblingServers: number[] = [];
-  for (const [server, client] of siblingCalls(spans, parents, paired, lane)) {
+  const { calls, skipsSiblings } = siblingCalls(spans, parents, paired, lane);
+  for (const [server, client] of calls) {
     parents[server] = client;
     addPair(servers, client, server);
     siblingServers.push(server);
@@ -73,7 +75,7 @@ export function* pairSpans(spans: readonly Span[], ids: SpanIds, { of: lane }: L
     else if (isPoll(spans[i]!)) linkPoll(i);
   }
   for (const i of spansWithLinks) if (spans[i]!.kind === 'consumer' && !isPoll(spans[i]!)) linkConsumer(i);
-  return { parents, servers, producers, polled, sentBy, siblingServers, paired };
+  return { parents, servers, producers, polled, sentBy, siblingServers, skipsSiblings, paired };
 
   /** Returns the client span with the same id as a server span, or else its parent. */
   function clientOf({ trace, id, parent }: Span): number | undefined {
@@ -152,23 +154,26 @@ function siblingCalls(
   parents: Int32Array,
   paired: Uint8Array,
   lane: ArrayLike<number>,
-): [number, number][] {
+): { readonly calls: [number, number][]; readonly skipsSiblings: boolean } {
   const servers = spans.flatMap(({ kind }, i) => (kind === 'server' && paired[i] === 0 && parents[i]! >= 0 ? [i] : []));
-  if (servers.length === 0) return [];
+  if (servers.length === 0) return { calls: [], skipsSiblings: false };
   const hasChildren = new Set(parents);
   const clients = new Map<number, number[]>();
   for (const [i, span] of spans.entries()) {
     const isRequest = span.kind === 'client' && !isEnqueue(span) && factsOf(span).db?.system === undefined;
     if (isRequest && paired[i] === 0 && !hasChildren.has(i)) addTo(clients, parents[i]!, i);
   }
-  return servers.flatMap((server) => {
+  const hasTooMany = (server: number): boolean =>
+    (clients.get(parents[server]!)?.length ?? 0) > SPAN_LIMITS.siblingCalls;
+  const calls = servers.flatMap((server): [number, number][] => {
     const { start = NaN, end = NaN } = spans[server]!;
     const siblings = clients.get(parents[server]!) ?? [];
-    const around = (siblings.length > MAX_SIBLING_CLIENTS ? [] : siblings).filter(
+    const around = (hasTooMany(server) ? [] : siblings).filter(
       (client) => lane[client] !== lane[server] && spans[client]!.start! <= start && end <= spans[client]!.end!,
     );
     return around.length === 1 ? [[server, around[0]!]] : [];
   });
+  return { calls, skipsSiblings: servers.some(hasTooMany) };
 }
 
 /** Returns whether a client span sends messages that were created before it. */

@@ -11,6 +11,7 @@ import { TOLERANCE_NS, hasFlag } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
 import { reasonOf } from './causes';
 import { messagePattern } from './message-pattern';
+import { SPAN_LIMITS } from '../../trace/span-report/limits';
 
 export interface ErrorSources {
   /** The failed descendant that made each span fail, or -1. */
@@ -43,8 +44,6 @@ interface ErrorRecord {
 
 /** More texts that differ only in their arguments share a line. */
 const MAX_VARIANTS = 3;
-/** Limits the comparisons of each record with the errors that contain its text, or that its text contains. */
-const MAX_COMPARED_QUOTATIONS = 100;
 /** A shorter message may be part of another one by chance. */
 const MIN_CONTAINED_CHARS = 8;
 
@@ -61,7 +60,7 @@ export function* recordedErrorsOf(
 ): Generator<void, RecordedErrors[]> {
   const all = yield* recordsOf(graph, sources);
   if (all.length === 0) return [];
-  const isQuoted = createQuotationTest(findings, sources);
+  const isQuoted = createQuotationTest(graph, findings, sources);
   const propagatedFrom = propagationTimes(graph, sources, findings);
   const isTold = ({ span, at, error, isFinal }: ErrorRecord): boolean =>
     at >= propagatedFrom[span]! ||
@@ -121,19 +120,26 @@ function textOf({ type, message }: SpanError): string {
   return message ?? type ?? '';
 }
 
-function createQuotationTest(findings: readonly Finding[], { errorOf }: ErrorSources): (error: SpanError) => boolean {
+function createQuotationTest(
+  { limits }: SpanGraph,
+  findings: readonly Finding[],
+  { errorOf }: ErrorSources,
+): (error: SpanError) => boolean {
   const errors = findings.flatMap((finding) => {
     if (finding.kind === 'retry') return finding.spans.map(errorOf);
     if (finding.kind !== 'failure') return [];
     return [finding, ...finding.spans.map(errorOf), ...(finding.outerError ? [finding.outerError.error] : [])];
   });
   const quoted = new Set(errors.flatMap((error) => [textOf(error), error.detail ?? textOf(error)]));
-  const reasons = [...new Set(errors.flatMap((error) => reasonOf(error) ?? []))].slice(0, MAX_COMPARED_QUOTATIONS);
+  const allReasons = [...new Set(errors.flatMap((error) => reasonOf(error) ?? []))];
+  const reasons = allReasons.slice(0, SPAN_LIMITS.quotations);
   const contains = (outer: string, inner: string): boolean =>
     inner.length >= MIN_CONTAINED_CHARS && outer.includes(inner);
   return (error) => {
     const text = textOf(error);
-    return quoted.has(text) || reasons.some((reason) => contains(text, reason) || contains(reason, text));
+    if (quoted.has(text) || reasons.some((reason) => contains(text, reason) || contains(reason, text))) return true;
+    if (allReasons.length > reasons.length) limits.add('quotations');
+    return false;
   };
 }
 

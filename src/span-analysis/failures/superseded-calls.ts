@@ -15,19 +15,17 @@ import type { SpanGraph } from '../graph/span-graph';
 import { requestKey } from '../repeats/retries';
 import type { Retries } from '../repeats/retries';
 import { hasTimedOut, isCancellation, isInterruption, isMiss, repeats } from './causes';
+import { SPAN_LIMITS } from '../../trace/span-report/limits';
 
 /** A cancellation follows its trigger within this time. A later one may be a time limit, which .NET records alike. */
 const MAX_DELAY_NS = 10e6;
 /** An exception or an equal call may precede it by this share of the call, up to the longer time. */
 const MAX_DELAY_SHARE = 0.25;
 const MAX_LONG_DELAY_NS = 50e6;
-/** Limits on the work for one call: the calls that end with it, and the inner spans around it. */
-const MAX_COMPARED_CALLS = 100;
-const MAX_WRAPPERS = 32;
 
 /** Sets the flag `superseded`. After a failure, it also sets `cancelled` and `recovered`. */
 export function* markSupersededCalls(graph: SpanGraph, { chainOf }: Retries): Generator<void, void> {
-  const { scope, start, end } = graph;
+  const { scope, end } = graph;
   const candidates = spansWith(graph, SPAN_FLAG.abandoned | SPAN_FLAG.failed).filter(
     (span) =>
       hasFlag(graph, span, SPAN_FLAG.call) &&
@@ -45,12 +43,12 @@ export function* markSupersededCalls(graph: SpanGraph, { chainOf }: Retries): Ge
     if (n % (SLICE / 10) === 0) yield;
     const others = byScope.get(scope[call]!)!;
     const ended = firstWhere(0, others.length, (at) => end[others[at]!]! > end[call]! + TOLERANCE_NS);
+    const first = Math.max(0, ended - SPAN_LIMITS.endedCalls);
     const trigger = others
-      .slice(Math.max(0, ended - MAX_COMPARED_CALLS), ended)
-      .findLast(
-        (other) => other !== call && end[other]! > start[call]! + TOLERANCE_NS && isTriggerOf(graph, other, call),
-      );
+      .slice(first, ended)
+      .findLast((other) => other !== call && mayFollow(graph, other, call) && isTriggerOf(graph, other, call));
     if (trigger !== undefined) markBranch(graph, call, trigger);
+    else if (first > 0 && mayFollow(graph, others[first - 1]!, call)) graph.limits.add('endedCalls');
   }
 }
 
@@ -76,11 +74,16 @@ function hasOwnResult(graph: SpanGraph, span: number): boolean {
   return hasFlag(graph, span, SPAN_FLAG.failed) && !isCancellation(recorded) && !isMiss(recorded);
 }
 
-function isTriggerOf(graph: SpanGraph, other: number, call: number): boolean {
-  const { spans, scope, root, start, end } = graph;
-  const delayNs = end[call]! - end[other]!;
+/** Returns whether another span ends during a call, and shortly enough before its end to have cancelled it. */
+function mayFollow({ start, end }: SpanGraph, other: number, call: number): boolean {
   const longDelayNs = Math.min(MAX_LONG_DELAY_NS, (end[call]! - start[call]!) * MAX_DELAY_SHARE);
-  if (delayNs > Math.max(MAX_DELAY_NS, longDelayNs) || wrappersOf(graph, call).includes(other)) return false;
+  return end[other]! > start[call]! + TOLERANCE_NS && end[call]! - end[other]! <= Math.max(MAX_DELAY_NS, longDelayNs);
+}
+
+function isTriggerOf(graph: SpanGraph, other: number, call: number): boolean {
+  const { spans, scope, root, end } = graph;
+  const delayNs = end[call]! - end[other]!;
+  if (wrappersOf(graph, call).includes(other)) return false;
   if (hasFlag(graph, other, SPAN_FLAG.superseded)) return false;
   const saysCancelled = isCancellation(spans[call]!);
   if (hasFlag(graph, other, SPAN_FLAG.succeeded)) {
@@ -95,10 +98,15 @@ function isTriggerOf(graph: SpanGraph, other: number, call: number): boolean {
 }
 
 /** Returns the inner spans around a span within its scope, innermost first. */
-function wrappersOf({ parent, role, scope }: SpanGraph, span: number): number[] {
+function wrappersOf({ parent, role, scope, limits }: SpanGraph, span: number): number[] {
   const wrappers: number[] = [];
-  for (let at = parent[span]!; at !== scope[span] && role[at] === SPAN_ROLE.internal; at = parent[at]!)
-    if (wrappers.push(at) >= MAX_WRAPPERS) break;
+  for (let at = parent[span]!; at !== scope[span] && role[at] === SPAN_ROLE.internal; at = parent[at]!) {
+    if (wrappers.length === SPAN_LIMITS.wrappers) {
+      limits.add('wrappers');
+      break;
+    }
+    wrappers.push(at);
+  }
   return wrappers;
 }
 

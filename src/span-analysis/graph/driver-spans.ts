@@ -10,6 +10,8 @@ import { isSameProcess } from '../../spans/span';
 import type { Span } from '../../spans/span';
 import { treeOf } from '../../trace/span-report/tree';
 import type { Tree } from '../../trace/span-report/tree';
+import { SPAN_LIMITS } from '../../trace/span-report/limits';
+import type { SpanLimit } from '../../trace/span-report/limits';
 
 /** The commands that the methods of a library send, except for methods such as `insertOne` and `insertMany`. */
 const COMMANDS_OF_METHOD: readonly (readonly [method: RegExp, commands: RegExp])[] = [
@@ -20,10 +22,12 @@ const COMMANDS_OF_METHOD: readonly (readonly [method: RegExp, commands: RegExp])
   [/^(?:countdocuments|estimateddocumentcount)$/, /^(?:count|aggregate)$/],
 ];
 const TARGET_PARTS = ['namespace', 'collection', 'port'] as const;
-/** Max number of concurrent calls that a call is compared with. */
-const MAX_OPEN_CALLS = 100;
 
-export function* withNestedDriverSpans(spans: readonly Span[], tree: Tree): Generator<void, Tree> {
+export function* withNestedDriverSpans(
+  spans: readonly Span[],
+  tree: Tree,
+  limits: Set<SpanLimit>,
+): Generator<void, Tree> {
   const { firstChild, children } = tree;
   let nested: Int32Array | undefined;
   for (let parent = 0; parent < spans.length; parent++) {
@@ -33,7 +37,7 @@ export function* withNestedDriverSpans(spans: readonly Span[], tree: Tree): Gene
     for (let at = firstChild[parent]!; at < firstChild[parent + 1]!; at++)
       if (isTimedDatabaseCall(spans[children[at]!]!)) calls.push(children[at]!);
     if (calls.length < 2) continue;
-    for (const [wrapper, driver] of yield* pairsAmong(spans, tree, calls))
+    for (const [wrapper, driver] of yield* pairsAmong(spans, tree, calls, limits))
       (nested ??= tree.parent.slice())[driver] = wrapper;
   }
   return nested === undefined ? tree : treeOf(nested);
@@ -58,12 +62,18 @@ function isTimedDatabaseCall(span: Span): boolean {
 }
 
 /** Returns the driver span of each wrapper. A wrapper has only one, so concurrent equal calls remain separate. */
-function* pairsAmong(spans: readonly Span[], tree: Tree, calls: number[]): Generator<void, Map<number, number>> {
+function* pairsAmong(
+  spans: readonly Span[],
+  tree: Tree,
+  calls: number[],
+  limits: Set<SpanLimit>,
+): Generator<void, Map<number, number>> {
   const pairs = new Map<number, number>();
   const drivers = new Set<number>();
   calls.sort((a, b) => spans[a]!.start! - spans[b]!.start!);
   let open: number[] = [];
   let next = 0;
+  let isFull = false;
   for (const [n, call] of calls.entries()) {
     if (n % (SLICE / 4) === SLICE / 4 - 1) yield;
     const inner = spans[call]!;
@@ -71,7 +81,8 @@ function* pairsAmong(spans: readonly Span[], tree: Tree, calls: number[]): Gener
     for (; next < calls.length && spans[calls[next]!]!.start! <= inner.start!; next++) {
       const started = calls[next]!;
       const isLeaf = tree.firstChild[started] === tree.firstChild[started + 1];
-      if (isLeaf && open.length < MAX_OPEN_CALLS) open.push(started);
+      if (isLeaf && open.length < SPAN_LIMITS.openQueries) open.push(started);
+      else isFull ||= isLeaf;
     }
     if (pairs.has(call)) continue;
     const wrappers = open.filter((each) => each !== call && wraps(spans[each]!, inner));
@@ -80,7 +91,19 @@ function* pairsAmong(spans: readonly Span[], tree: Tree, calls: number[]): Gener
     pairs.set(tightest!, call);
     drivers.add(call);
   }
+  if (isFull && (pairs.size > 0 || mayHaveWrappers(calls.map((call) => spans[call]!)))) limits.add('openQueries');
   return pairs;
+}
+
+/** Most services record each query once, so that the limit changes nothing. The span of a wrapper has another name. */
+function mayHaveWrappers(calls: readonly Span[]): boolean {
+  const kinds = [...new Map(calls.map((call) => [call.name, call])).values()];
+  const mayWrap = (outer: Span, inner: Span): boolean =>
+    outer.name.startsWith(`${inner.name} `) || sendsCommand(factsOf(outer).db!, factsOf(inner).db!);
+  return (
+    kinds.length > SPAN_LIMITS.openQueries ||
+    kinds.some((outer) => kinds.some((inner) => outer !== inner && mayWrap(outer, inner)))
+  );
 }
 
 function wraps(outer: Span, inner: Span): boolean {

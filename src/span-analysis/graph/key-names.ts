@@ -6,6 +6,7 @@ import { httpName } from '../../spans/span-name';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
 import { calleeOf, hasFlag } from './span-graph';
 import type { SpanGraph } from './span-graph';
+import { SPAN_LIMITS } from '../../trace/span-report/limits';
 
 /** The calls to one peer that have one name. */
 interface Named {
@@ -36,7 +37,6 @@ const MIN_KEYS = 3;
 const MIN_WORDS = 10;
 /** Marks a template whose varying segment is a plain word. */
 const WORDS = '\n';
-const MAX_SEGMENTS = 16;
 
 /** Renames each group of at least `minCalls` calls and their server spans, with `?` for the segments that differ. */
 export function* renameByKey(graph: SpanGraph, calls: readonly number[], minCalls: number): Generator<void, void> {
@@ -71,10 +71,14 @@ function* namesOf(graph: SpanGraph, calls: readonly number[]): Generator<void, N
     addTo(byName, `${graph.name[call]} ${calleeOf(graph, call)}`, call);
   }
   const names: Named[] = [];
+  let tooLong = 0;
   for (const same of byName.values()) {
     const named = hasFlag(graph, same[0]!, SPAN_FLAG.query) ? commandOf(graph, same) : requestOf(graph, same);
-    if (named !== undefined && named.segments.length <= MAX_SEGMENTS && names.push(named) % (SLICE / 4) === 0) yield;
+    if (named === undefined) continue;
+    if (named.segments.length > SPAN_LIMITS.keySegments) tooLong++;
+    else if (names.push(named) % (SLICE / 4) === 0) yield;
   }
+  if (tooLong >= MIN_KEYS) graph.limits.add('keySegments');
   return names;
 }
 

@@ -18,10 +18,12 @@ import { hasFailed } from '../../spans/span-error';
 import { generalName, generalQuery } from '../../spans/general-name';
 import { httpName } from '../../spans/span-name';
 import { readSql } from '../../spans/sql/query';
+import { childrenOf } from '../../trace/span-report/tree';
 import type { Tree } from '../../trace/span-report/tree';
 import { withNestedDriverSpans } from './driver-spans';
 import { documentLabel, isDocumentQuery, qualifiedRpcLabels, routeLabel, rpcLabel } from './operation-labels';
 import type { Rpc } from './operation-labels';
+import type { SpanLimit } from '../../trace/span-report/limits';
 
 export interface SpanGraph extends Tree, Pick<SpanTable, 'request' | 'outer' | 'inner'> {
   readonly spans: readonly Span[];
@@ -49,6 +51,8 @@ export interface SpanGraph extends Tree, Pick<SpanTable, 'request' | 'outer' | '
   readonly intern: (text: string) => number;
   readonly service: Uint32Array;
   readonly name: Uint32Array;
+  /** Each step of the analysis adds the limits that it reaches. */
+  readonly limits: Set<SpanLimit>;
 }
 
 /** The tolerance of all time comparisons. The JavaScript SDK records start times in whole milliseconds. */
@@ -65,7 +69,8 @@ const FLAGS_OF_PART: { readonly [part in Part]?: number } = {
 
 /** Builds the graph of at least one span. `peerLane` is known if the spans have events. */
 export function* spanGraphOf(recorded: LinkedSpans, peerLane?: Int32Array): Generator<void, SpanGraph> {
-  const linked = { ...recorded, tree: yield* withNestedDriverSpans(recorded.spans, recorded.tree) };
+  const limits = new Set(recorded.limits);
+  const linked = { ...recorded, tree: yield* withNestedDriverSpans(recorded.spans, recorded.tree, limits) };
   const { spans, root, tree, outcomes, lanes } = linked;
   const columns = yield* columnsOf(linked);
   yield;
@@ -93,6 +98,7 @@ export function* spanGraphOf(recorded: LinkedSpans, peerLane?: Int32Array): Gene
     request: new Int32Array(spans.length).fill(-1),
     outer,
     inner: outer.slice(),
+    limits,
   };
   yield;
   if (graph.flags.some((flags) => (flags & (SPAN_FLAG.noStart | SPAN_FLAG.noEnd)) !== 0)) estimateMissingTimes(graph);
@@ -269,9 +275,24 @@ function* columnsOf(linked: LinkedSpans): Generator<void, Columns> {
   };
   /** A span that calls several operations or services, such as a page load, is named after none of them. */
   const hasOtherServer = (i: number, column: Uint32Array): boolean => {
-    for (let at = firstChild[i]!; at < firstChild[i + 1]!; at++)
-      if (role[children[at]!] === SPAN_ROLE.server && column[children[at]!] !== column[server[i]!]) return true;
-    return false;
+    if (firstChild[i + 1]! - firstChild[i]! === 1) return false;
+    // The inner calls of a real request, such as one for a token, do not change what it calls.
+    const isRequest = facts[i]!.http?.method !== undefined || facts[i]!.rpc !== undefined;
+    const servers = isRequest ? childrenOf(tree, i).filter(isServer) : serversBelow(i);
+    return servers.some((other) => column[other] !== column[server[i]!]);
+  };
+  const isServer = (i: number): boolean => role[i] === SPAN_ROLE.server;
+  /** The search ends at each call with a server, so that nested calls take linear time. */
+  const serversBelow = (call: number): number[] => {
+    const [outers, servers]: [number[], number[]] = [[call], []];
+    for (const outer of outers) {
+      const own = childrenOf(tree, outer);
+      const isLast = outer !== call && role[outer] === SPAN_ROLE.client && own.some(isServer);
+      for (const child of own)
+        if (isServer(child)) servers.push(child);
+        else if (!isLast && role[child] !== SPAN_ROLE.consumer) outers.push(child);
+    }
+    return servers;
   };
   const calleeIdOf = (i: number): number => {
     if (server[i]! >= 0) return hasOtherServer(i, service) ? -1 : service[server[i]!]!;

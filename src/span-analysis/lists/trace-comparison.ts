@@ -24,7 +24,6 @@ export interface ComparedTrace extends Pick<Explanation, 'summary' | 'time'> {
 }
 
 const NO_REQUEST = SPAN_FLAG.poolWait | SPAN_FLAG.setup | SPAN_FLAG.duplicate;
-const MAX_FINDINGS = 100;
 
 export function comparedTraceOf(explanation: Explanation): ComparedTrace {
   const { summary, time, spans } = explanation;
@@ -33,7 +32,7 @@ export function comparedTraceOf(explanation: Explanation): ComparedTrace {
     if ((flags & (SPAN_FLAG.call | NO_REQUEST)) === SPAN_FLAG.call)
       calls[(flags & SPAN_FLAG.query) === 0 ? 'call' : 'query']++;
   const findings = new Map<string, NamedFinding>();
-  for (const finding of explanation.findings.slice(0, MAX_FINDINGS)) {
+  for (const finding of explanation.findings) {
     const key = isProblem(presentationOf(finding).status) ? problemKeyOf(finding, explanation) : undefined;
     if (key !== undefined && !findings.has(key)) findings.set(key, namedFinding(finding));
   }

@@ -14,8 +14,10 @@ import { isMiss } from '../failures/causes';
 import { isConflict, splitAtAcceptedConflicts } from './conflicts';
 import { redeliveriesOf } from './redeliveries';
 import { isHandler, rerunsOf, taskIdOf } from './reruns';
-import { TOLERANCE_NS, hasFlag, nameKey } from '../graph/span-graph';
+import { TOLERANCE_NS, hasFlag, isExecution, nameKey } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
+import { memoize } from '../../base/structures/memoize';
+import { nearestAncestors } from '../../trace/span-report/tree';
 
 export interface Retries {
   /** The attempts of each retried call or redelivered message, in order. */
@@ -31,8 +33,6 @@ const RPC_PERMANENT = /^(?:INVALID_ARGUMENT|ALREADY_EXISTS|PERMISSION_DENIED|FAI
 const QUERY_PERMANENT = /duplicate (?:key|entry)|constraint/i;
 /** The methods whose arguments are in the body, so that equal URLs do not prove equal requests. */
 const HAS_BODY = /^(?:POST|PATCH)$/i;
-/** Max number of spans between a tool and its request. */
-const MAX_TOOL_DEPTH = 8;
 
 export function* retriesOf(graph: SpanGraph): Generator<void, Retries> {
   const { spans, scope, start } = graph;
@@ -46,12 +46,18 @@ export function* retriesOf(graph: SpanGraph): Generator<void, Retries> {
   }
   for (let i = 0; scopes.size > 0 && i < spans.length; i++)
     if (isAttempt(graph, i) && scopes.has(scope[i]!)) addTo(calls, scope[i]!, i);
+  const toolsOrScopes = memoize<void, Int32Array>(() =>
+    nearestAncestors(
+      graph,
+      (span) => hasFlag(graph, span, SPAN_FLAG.tool | SPAN_FLAG.call) || isExecution(graph, span),
+    ),
+  );
   let work = 0;
   for (const siblings of calls.values()) {
     const byRequest = new Map<string, number[]>();
     for (const call of siblings.length > 1 ? siblings : []) {
       if (++work % (SLICE / 4) === 0) yield;
-      addTo(byRequest, `${requestKey(graph, call)} ${argumentsOf(graph, call)}`, call);
+      addTo(byRequest, `${requestKey(graph, call)} ${argumentsOf(graph, call, toolsOrScopes)}`, call);
     }
     let inOrder: readonly number[] | undefined;
     for (const same of byRequest.values()) {
@@ -135,18 +141,13 @@ function systemOf({ db, message, rpc, http }: SpanFacts): string {
 }
 
 /** Returns the arguments of a tool call. The body of a request is not recorded, so it has those of the tool around it. */
-function argumentsOf(graph: SpanGraph, call: number): string {
-  const { facts, parent, scope } = graph;
+function argumentsOf(graph: SpanGraph, call: number, toolsOrScopes: () => Int32Array): string {
+  const { facts, scope } = graph;
   const { agent, http } = facts[call]!;
   if (hasFlag(graph, call, SPAN_FLAG.tool) || agent?.isMcp === true) return agent?.arguments ?? '';
   if (!HAS_BODY.test(http?.method ?? '')) return '';
-  for (
-    let at = parent[call]!, depth = 0;
-    at >= 0 && at !== scope[call] && depth < MAX_TOOL_DEPTH;
-    at = parent[at]!, depth++
-  )
-    if (hasFlag(graph, at, SPAN_FLAG.tool)) return facts[at]!.agent?.arguments ?? '';
-  return '';
+  const outer = toolsOrScopes()[call]!;
+  return outer !== scope[call] && hasFlag(graph, outer, SPAN_FLAG.tool) ? (facts[outer]!.agent?.arguments ?? '') : '';
 }
 
 /** Returns the full URL of a call if it has a path. */

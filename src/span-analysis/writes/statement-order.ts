@@ -15,12 +15,12 @@ import { mayBeEqual } from '../overlaps/store';
 import type { Statement } from '../statements/statement';
 import { isQuery } from './operations';
 import type { Query } from './transactions';
+import { SPAN_LIMITS } from '../../trace/span-report/limits';
 
 export interface TimedQuery extends Query {
   readonly at: number;
 }
 
-const MAX_OPEN_CONNECTIONS = 32;
 const BEGIN: Statement = { kind: 'begin' };
 
 /** Returns whether an inner span commits the transaction, as Hibernate's does. It names no database. */
@@ -103,15 +103,18 @@ function enclosingCommitsOf(
  * Returns a function that gives the span of each statement's connection, or -1. It takes the statements in order. That
  * span is their parent, or else the innermost open connection to their database.
  */
-function createConnectionFinder({ spans, facts, start }: SpanGraph): (query: TimedQuery) => number {
+function createConnectionFinder({ spans, facts, start, limits }: SpanGraph): (query: TimedQuery) => number {
   let open: number[] = [];
   return ({ span, at }) => {
     const { acquiredAt, namespace } = facts[span]!.db ?? {};
+    open = open.filter((each) => start[each]! + durationOf(spans[each]!) >= at);
     if (acquiredAt !== undefined) {
-      if (!open.includes(span)) open = [...open.slice(-MAX_OPEN_CONNECTIONS), span];
+      if (!open.includes(span) && open.push(span) > SPAN_LIMITS.openConnections) {
+        open.shift();
+        limits.add('openConnections');
+      }
       return span;
     }
-    open = open.filter((each) => start[each]! + durationOf(spans[each]!) >= at);
     return (
       open.find((each) => spans[each]!.id === spans[span]!.parent) ??
       open.findLast((each) => mayBeEqual(facts[each]!.db!.namespace, namespace)) ??

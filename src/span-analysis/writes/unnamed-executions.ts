@@ -5,9 +5,7 @@ import type { SpanGraph } from '../graph/span-graph';
 import { statementsOf } from '../statements/statements';
 import type { Statement } from '../statements/statement';
 import type { TimedQuery } from './statement-order';
-
-/** Each execution is tried with this many of the latest writes. */
-const MAX_CANDIDATES = 20;
+import { SPAN_LIMITS } from '../../trace/span-report/limits';
 
 /**
  * Adds each write that was prepared before such an execution, at the time and with the response of that execution. Its
@@ -19,14 +17,18 @@ export function withPossibleWrites(graph: SpanGraph, queries: readonly TimedQuer
     facts[span]!.part === 'execute' && facts[span]!.db?.query === undefined && spans[span]!.links.length === 0;
   if (!queries.some(({ span }) => isUnnamed(span))) return queries;
   let prepared: { readonly span: number; readonly statement: Statement }[] = [];
+  let omitsWrites = false;
   return queries.flatMap((query) => {
     const { span } = query;
+    if (omitsWrites && isUnnamed(span)) graph.limits.add('preparedWrites');
     if (isUnnamed(span)) return [query, ...prepared.map((write) => ({ ...query, ...write }))];
     if (facts[span]!.part === 'prepare' && !hasFlag(graph, span, SPAN_FLAG.failed)) {
       const writes = statementsOf({ text: texts[name[span]!]!, system: facts[span]!.db?.system })
         .filter(({ kind }) => kind === 'write')
         .map((statement) => ({ span, statement }));
-      prepared = [...prepared.filter((each) => name[each.span] !== name[span]), ...writes].slice(-MAX_CANDIDATES);
+      prepared = [...prepared.filter((each) => name[each.span] !== name[span]), ...writes];
+      omitsWrites ||= prepared.length > SPAN_LIMITS.preparedWrites;
+      prepared = prepared.slice(-SPAN_LIMITS.preparedWrites);
     }
     return query;
   });

@@ -16,6 +16,7 @@ import { isEnclosingCommit } from './statement-order';
 import { TOLERANCE_NS, calleeOf, hasFlag, isExecution, spansWith } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
 import type { Repetition, Statement } from '../statements/statement';
+import { SPAN_LIMITS } from '../../trace/span-report/limits';
 
 export interface Writes {
   /** The spans, with the work of a missing server span under the failed call during which it ran. */
@@ -55,10 +56,6 @@ export interface Writes {
   commonTo(executions: readonly number[]): Write | undefined;
 }
 
-/** Limits on the work for a file with an extreme shape: the callers of one write, and pairs of a call and an orphan. */
-const MAX_CALLERS = 100;
-const MAX_PAIRS = 1e6;
-
 export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
   const { name, role, end, outcomes } = graph;
   const { tree, callsWithoutServer } = withMissingServers(graph);
@@ -84,7 +81,9 @@ export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
   const readers = new Set<number>();
   const stored: number[] = [];
   const forCallers = (execution: number, visit: (caller: number) => void): void => {
-    for (let at = execution, n = 0; at >= 0 && n < MAX_CALLERS; at = owner[at]!, n++) visit(at);
+    let at = execution;
+    for (let n = 0; at >= 0 && n < SPAN_LIMITS.callers; at = owner[at]!, n++) visit(at);
+    if (at >= 0) graph.limits.add('callers');
   };
   for (const [execution, calls] of callsOf) {
     yield;
@@ -169,8 +168,12 @@ function withMissingServers(graph: SpanGraph): { readonly tree: Tree; readonly c
     (call) =>
       isUnderRoot[call] === 1 && server[call]! < 0 && hasFlag(graph, call, SPAN_FLAG.call) && !isQuery(graph, call),
   );
+  if (orphans.length * calls.length > SPAN_LIMITS.orphanPairs) {
+    graph.limits.add('orphanPairs');
+    return { tree: graph, callsWithoutServer };
+  }
   const placed = parent.slice();
-  for (const orphan of orphans.length * calls.length <= MAX_PAIRS ? orphans : []) {
+  for (const orphan of orphans) {
     const [call, other] = calls.filter(
       (each) =>
         service[each] !== service[orphan] &&

@@ -5,6 +5,7 @@
  * All times are microseconds on the time axis of the trace's events, and may have a fraction.
  */
 import type { RecordedFrames } from '../source-location';
+import type { SpanLimit } from './limits';
 import type { OverlapLine } from './overlaps';
 import type { Together } from './together';
 
@@ -28,6 +29,8 @@ export interface Explanation extends Timing {
   readonly missingSpans: number;
   /** What the reader did not cover, such as the end of a truncated file. `holesOf` adds what the spans themselves show. */
   readonly holes?: readonly string[];
+  /** The limits that the analysis has reached, if there are any. */
+  readonly limits?: readonly SpanLimit[];
   /** True for a trace in the receiver, which may get more spans at any time. */
   readonly isLive?: boolean;
   readonly spans: SpanTable;

@@ -33,6 +33,7 @@ import { isSlowerThanUsual, TRACE_STATUSES, VERDICTS, isNeutral } from './findin
 import { operationName, operationText } from './operation';
 import { shortReason } from './short-reason';
 import { unfinishedSpans } from './unfinished';
+import { limitTexts } from './limits';
 
 /** A finding as a sentence around the name of its spans. */
 export interface FindingPhrase {
@@ -174,10 +175,12 @@ export function noFindingsText(explanation: Explanation): string {
     : `${none} in the recorded spans, but the trace is incomplete.`;
 }
 
-/** Returns all that an explanation does not cover: the reader's holes, and the missing or unfinished spans. */
+/** Returns all that an explanation does not cover: the reader's holes, the missing or unfinished spans, and its limits. */
 export function holesOf(explanation: Explanation): string[] {
-  const { holes = [] } = explanation.focus?.whole ?? explanation;
-  return [...holes, missingSpansText(explanation), unfinishedText(explanation)].filter((text) => text !== undefined);
+  const { holes = [], limits = [] } = explanation.focus?.whole ?? explanation;
+  return [...holes, missingSpansText(explanation), unfinishedText(explanation), ...limitTexts(limits)].filter(
+    (text) => text !== undefined,
+  );
 }
 
 /** Returns the holes as one paragraph. Undefined for a complete trace. */

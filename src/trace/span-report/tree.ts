@@ -28,6 +28,16 @@ export function treeOf(parent: Int32Array): Tree {
   return { parent, order, firstChild, children };
 }
 
+/** Returns the nearest ancestor of each span that passes a test, or -1. */
+export function nearestAncestors({ order, parent }: Tree, isWanted: (span: number) => boolean): Int32Array {
+  const nearest = new Int32Array(order.length);
+  for (const span of order) {
+    const up = parent[span]!;
+    nearest[span] = up < 0 || isWanted(up) ? up : nearest[up]!;
+  }
+  return nearest;
+}
+
 export function childrenOf({ firstChild, children }: Tree, span: number): Int32Array {
   return children.subarray(firstChild[span], firstChild[span + 1]);
 }
