@@ -2,7 +2,7 @@
 // no package at load time.
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { desktopObstacle, shellArgument } from '../platform.mjs';
+import { desktopObstacle } from '../platform.mjs';
 import { cacheDir, fail, findEditor, root, runEditor } from '../shell.mjs';
 import { installOnce, prepareProfile } from './profile.mjs';
 
@@ -59,16 +59,14 @@ export async function ensureTestDesktop() {
  */
 export async function runDesktopTests(executable, { home, settings, workspace, extension, tests }) {
   const { runTests } = await import('@vscode/test-electron');
-  // On Windows, test-electron passes the arguments to a shell without quotes.
-  const quoted = (text) => shellArgument(process, text);
   await runTests({
     vscodeExecutablePath: executable,
-    extensionDevelopmentPath: quoted(extension),
-    extensionTestsPath: quoted(tests),
+    extensionDevelopmentPath: extension,
+    extensionTestsPath: tests,
     // A process that an extension started inherits this variable, which makes VS Code run as plain Node.
     extensionTestsEnv: { ELECTRON_RUN_AS_NODE: undefined },
     // test-electron uses a folder in ./.vscode-test for each profile option that is missing.
-    launchArgs: [workspace, '--disable-extensions', ...prepareProfile(home, { settings })].map(quoted),
+    launchArgs: [workspace, '--disable-extensions', ...prepareProfile(home, { settings })],
   });
 }
 

@@ -42,7 +42,7 @@ test('looks for Chrome and Edge where their installers put them', () => {
   );
 });
 
-test('quotes paths on Windows, but not the options that test-electron looks for', () => {
+test('quotes paths on Windows, but not the names of options', () => {
   const args = ['--user-data-dir', 'C:\\Book Club'];
   expect(args.map((text) => shellArgument({ platform: 'win32' }, text))).toEqual([
     '--user-data-dir',
