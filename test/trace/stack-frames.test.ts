@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { framesOf } from '../../src/trace/stacks/frame-order';
 import { isLibraryFrame } from '../../src/trace/stacks/libraries';
-import { MAX_STACK_CHARS, parseStack, stackParts } from '../../src/trace/stacks/stack';
+import { MAX_STACK_CHARS, exceedsStackLimit, parseStack, stackParts } from '../../src/trace/stacks/stack';
 import { throwSite } from './throw-site';
 
 const placesOf = (...lines: string[]): string[] =>
@@ -128,6 +128,13 @@ describe('a long stack trace keeps its place', () => {
       .flatMap(({ lines }) => lines)
       .find((line) => line.frame?.path === path)!;
     expect(text.slice(frame!.from, frame!.to)).toMatch(/\.\w+(?::|", line )41/);
+  });
+
+  it('unless it is in the middle of one beyond the limit', () => {
+    const around = (chars: number): string => `${'x'.repeat(chars / 2)}\n${FRAME}\n`.padEnd(chars, 'x');
+    expect(throwSite(around(MAX_STACK_CHARS))).toBeDefined();
+    expect([around(MAX_STACK_CHARS), around(MAX_STACK_CHARS + 1)].map(exceedsStackLimit)).toEqual([false, true]);
+    expect(exceedsStackLimit(`${'x'.repeat(MAX_STACK_CHARS)}\n${FRAME}`)).toBe(false);
   });
 
   it('and the view says what it omits', () => {

@@ -7,6 +7,7 @@ import { isKeyValueCommand } from '../../spans/key-value-commands';
 import { isConnectionWait } from '../../spans/queues';
 import { durationOf } from '../../spans/span';
 import type { Span } from '../../spans/span';
+import { readSql } from '../../spans/sql/query';
 import { AGENT_STEP, SPAN_FLAG } from '../../trace/span-report/explanation';
 import { sortSpans } from '../../trace/span-report/sort-spans';
 import { renameByKey } from '../graph/key-names';
@@ -73,7 +74,7 @@ export function* repeatedCallsOf(graph: SpanGraph, { chains, chainOf }: Retries)
     const spans = calls.filter(
       (call) => !hasFlag(graph, call, SPAN_FLAG.besideStatement) && (chains[chainOf[call]!]?.[0] ?? call) === call,
     );
-    if (spans.length < MIN_REPEATED || isPolling(graph, spans)) continue;
+    if (spans.length < MIN_REPEATED || isPolling(graph, spans) || hidesTables(graph, spans[0]!)) continue;
     const coveredNs = coveredTime(graph, calls);
     const isSlow = coveredNs > 0 && coveredNs >= requestNs(calls[0]!) * MIN_COVERED_SHARE;
     if (!isSlow && !areManyQueries(graph, spans)) continue;
@@ -90,6 +91,12 @@ export function* repeatedCallsOf(graph: SpanGraph, { chains, chainOf }: Retries)
     const scope = graph.scope[call]! < 0 ? root : graph.scope[call]!;
     return Math.max(end[root]! - start[root]!, end[scope]! - start[scope]!);
   }
+}
+
+/** Statements that are equal without their tables may be different queries. */
+function hidesTables(graph: SpanGraph, call: number): boolean {
+  const { query, system = '' } = graph.facts[call]!.db ?? {};
+  return query !== undefined && readSql(graph.texts[graph.name[call]!]!, system).hidesTables;
 }
 
 /** A timer can keep all its runs in one trace. The calls are in order of their start. */

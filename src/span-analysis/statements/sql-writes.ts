@@ -4,7 +4,9 @@ import type { Repetition, Statement } from './statement';
 
 const SKIPS_EXISTING_ROW = /^insert (?:or )?(?:ignore|replace)\b|\bdo nothing\b|\bnot exists\b/;
 /** The outline of an insert that ends with its values, so that no conflict clause follows. */
-const ENDS_WITH_VALUES = /\b(?:values? ?(?:\(_*\)|\?)(?: ?, ?\(_*\))*|default values|(?:select|set) .*[?)])$/;
+const ENDS_WITH_VALUES = /\b(?:values? ?(?:\(_*\)|\?)(?: ?, ?\(_*\))*|default values)$/;
+/** The same for an insert whose values are in another clause. Two expressions take linear time, unlike one. */
+const [VALUE_CLAUSE, LAST_VALUE] = [/\b(?:select|set) ./, /[?)]$/];
 const ASSIGNMENT = /^(?:\w+\.)*([^ =+-]+|\([^)]*\)) ?([-+]?)= ?(.+)$/;
 /** The row that an upsert proposes, which is a given value. */
 const PROPOSED_VALUE = /\b(?:excluded|new)\.\w+|\bvalues ?\(\w+\)/g;
@@ -23,7 +25,8 @@ export function insertRepetition(text: string): Repetition {
   const outline = outlineOf(insert)!;
   // A query may return no rows the second time.
   if (/\b(?:from|where)\b/.test(outline)) return 'may-add';
-  return ENDS_WITH_VALUES.test(outline) ? 'adds' : 'unreadable';
+  const endsWithValues = ENDS_WITH_VALUES.test(outline) || (VALUE_CLAUSE.test(outline) && LAST_VALUE.test(outline));
+  return endsWithValues ? 'adds' : 'unreadable';
 }
 
 export function updateOf(text: string, table: string | undefined): Statement {

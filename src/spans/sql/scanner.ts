@@ -9,8 +9,8 @@ export interface Piece {
 }
 
 const QUOTED_KINDS = ['comment', 'text', 'name', 'unreadable'] as const;
-/** The forms of a piece that repeat a group need stack space for each repetition. */
-const MAX_CHARS = 1_000_000;
+/** The rest of a longer query is not read. The forms that repeat a group need stack space for each repetition. */
+export const MAX_SQL_CHARS = 1_000_000;
 
 const patternOf = memoize(({ comments, texts, names, openings }: Quoting): RegExp => {
   const oneOf = (forms: readonly RegExp[]): string => forms.map(({ source }) => source).join('|') || '[]';
@@ -22,7 +22,7 @@ const patternOf = memoize(({ comments, texts, names, openings }: Quoting): RegEx
 export function scanSql(query: string, quoting: Quoting): Piece[] {
   const pattern = patternOf(quoting);
   // Without openings, no form has a group that repeats for each character.
-  const scanned = quoting.openings.length === 0 ? query : query.slice(0, MAX_CHARS);
+  const scanned = quoting.openings.length === 0 ? query : query.slice(0, MAX_SQL_CHARS);
   const pieces: Piece[] = [];
   let end = (pattern.lastIndex = 0);
   for (let match; (match = pattern.exec(scanned)) !== null; end = pattern.lastIndex) {

@@ -48,9 +48,12 @@ const NONE: TableUses = { main: undefined, all: [] };
 const MODIFIERS = wordSet(
   'into table tables if exists all ignore low_priority high_priority delayed quick or replace abort fail rollback top percent',
 );
-const READERS: ReadonlyMap<string, Reader> = new Map([
+const QUERY_READERS: ReadonlyMap<string, Reader> = new Map([
   ['select', queryUses],
   ['(', queryUses],
+]);
+const READERS: ReadonlyMap<string, Reader> = new Map([
+  ...QUERY_READERS,
   ['insert', insertUses],
   ['replace', insertUses],
   ['upsert', insertUses],
@@ -67,11 +70,11 @@ export function tableUsesOf(terms: readonly Term[], dialect: Dialect, isTruncate
   return statementUses(terms, { dialect, isTruncated, commonTables: undefined, known: new Map() });
 }
 
-function statementUses(terms: readonly Term[], outer: Scope): StatementUses {
+function statementUses(terms: readonly Term[], outer: Scope, readers = READERS): StatementUses {
   const known = outer.known.get(terms);
   if (known !== undefined) return known;
   const { body, commonTables, scope } = withClauseOf(terms, outer);
-  const own = READERS.get(body[0]?.word ?? '')?.(body, scope) ?? NONE;
+  const own = readers.get(body[0]?.word ?? '')?.(body, scope) ?? NONE;
   const all = [...new Set([own.all, subqueryTables(body, scope), ...commonTables.map((each) => each.all)].flat())];
   const uses = { main: own.main, all, body, commonTables };
   outer.known.set(terms, uses);
@@ -188,7 +191,8 @@ function insertUses(terms: readonly Term[], scope: Scope): TableUses {
   const queryAt = terms.findIndex(
     ({ word }, n) => n > at && (word === 'select' || (word === 'with' && terms[n + 1]?.inner === undefined)),
   );
-  return { main, all: queryAt < 0 ? all : [...all, ...statementUses(terms.slice(queryAt), scope).all] };
+  // The source is no further write, so only parentheses can deepen the recursion.
+  return { main, all: queryAt < 0 ? all : [...all, ...statementUses(terms.slice(queryAt), scope, QUERY_READERS).all] };
 }
 
 function mergeUses(terms: readonly Term[], scope: Scope): TableUses {

@@ -16,6 +16,8 @@ export interface Terms {
   readonly terms: readonly Term[];
   /** False if the query ends inside a group, or closes one that it has not opened. */
   readonly isBalanced: boolean;
+  /** True if the terms end at a group that is nested too deeply. */
+  readonly isTooDeep?: boolean;
 }
 
 /** The groups are the space, a parameter such as `%(id)s`, `%s`, `:id` or `@id`, a word, and a symbol. */
@@ -25,7 +27,7 @@ const KEYWORD =
   /^(?:select|insert|update|delete|merge|truncate|exec(?:ute)?|rollback|from|where|set|into|values|if|output|returning|case|and|or|not|do|conflict)$/i;
 const CLOSING: Readonly<Record<string, string>> = { '(': ')', '[': ']' };
 /** The terms are read by recursion. */
-const MAX_DEPTH = 100;
+export const MAX_DEPTH = 100;
 
 export function termsOf(pieces: readonly Piece[]): Terms {
   const terms: Term[] = [];
@@ -33,7 +35,7 @@ export function termsOf(pieces: readonly Piece[]): Terms {
   let current = terms;
   for (const token of tokensOf(pieces)) {
     if (token.word === '(' || token.word === '[') {
-      if (open.push(current) > MAX_DEPTH) return { terms, isBalanced: false };
+      if (open.push(current) > MAX_DEPTH) return { terms, isBalanced: false, isTooDeep: true };
       const inner: Term[] = [];
       current.push({ ...token, inner });
       current = inner;

@@ -13,7 +13,7 @@ export interface StackFrame extends RecordedLocation {
 type Runtime = keyof typeof SYNTAX;
 
 /** A longer line has a message, and only its ends are searched. That bounds the backtracking of the patterns. */
-const MAX_FRAME_CHARS = 1_000;
+export const MAX_FRAME_CHARS = 1_000;
 /** The first pattern that matches decides. The group `link` is the part that the view underlines. */
 const SYNTAX = {
   python: /^[\s|]*File (?<link>"(?<path>[^"<][^"]*)", line (?<line>\d+))(?:, in (?<name>.+))?/d,

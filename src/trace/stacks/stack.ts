@@ -1,6 +1,6 @@
 /** Splits a stack trace into its lines, and into the parts of the application and of libraries. */
 import { countText } from '../../base/wording/count';
-import { frameOf } from './frame-syntax';
+import { MAX_FRAME_CHARS, frameOf } from './frame-syntax';
 import type { StackFrame } from './frame-syntax';
 
 export interface StackLine {
@@ -13,6 +13,7 @@ export const MAX_STACK_CHARS = 1_000_000;
 /** The view shows this many lines from each end of a very long message. */
 const SHOWN_MESSAGE_LINES = 400;
 const MIN_OMITTED_LINES = 200;
+const FILE_AND_LINE = /\.[A-Za-z]\w{0,7}(?:[:(]|", line |:\p{L}{1,10} )\d/u;
 /** A frame of the runtime that has no file. */
 const RUNTIME_FRAME =
   /^\s+at (?:.*(?:\bnode:|<anonymous>\)|\(Native Method\)|\(Unknown Source\))|System\.|Microsoft\.)/;
@@ -27,6 +28,12 @@ export function parseStack(stack: string): StackLine[] {
       const frame = frameOf(text, lines[n - 1]);
       return frame === undefined ? { text } : { text, frame };
     });
+}
+
+/** Returns whether the unread middle of a stack trace may have a frame. */
+export function exceedsStackLimit(stack: string): boolean {
+  const kept = MAX_STACK_CHARS / 2 - MAX_FRAME_CHARS;
+  return stack.length > MAX_STACK_CHARS && FILE_AND_LINE.test(stack.slice(kept, -kept));
 }
 
 /** A line number that is cut would name another line, so it is dropped. */

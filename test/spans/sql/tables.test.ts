@@ -86,7 +86,18 @@ it('takes no word of a text or a comment for a table, with any truncation and wi
   );
 });
 
-it.each(['(', '[', "'", '/*', '$a', "q'[", 'a.', 'WITH a AS (', '(SELECT * FROM ', 'INSERT INTO a WITH '])(
-  'reads an endless repetition of %s',
-  (start) => expect(readSql(start.repeat(30_000), '')).toMatchObject({ isTruncated: true }),
+it.each([
+  '(',
+  '[',
+  "'",
+  '/*',
+  '$a',
+  "q'[",
+  'a.',
+  'WITH a AS (',
+  '(SELECT * FROM ',
+  'INSERT INTO a WITH ',
+  'INSERT a WITH b AS (c) ',
+])('reads an endless repetition of %s', (start) =>
+  expect(readSql(start.repeat(60_001), '')).toMatchObject({ isTruncated: true }),
 );
