@@ -38,6 +38,14 @@ const EXAMPLES: Record<string, readonly [SpanOptions, object]> = {
   'Java agent, WebFlux': [{ name: 'Orders.list', scope: 'io.opentelemetry.spring-webflux-5.0' }, { part: 'handler' }],
   PDO: [call('PDO::prepare', { ...SQL, 'db.query.text': 'DELETE FROM a' }), { part: 'prepare' }],
   mysqli: [call('mysqli_rollback', SQL), { part: 'rollback' }],
+  pgsql: [call('pg_prepare', { ...SQL, 'db.query.text': 'DELETE FROM a' }), { part: 'prepare' }],
+  Doctrine: [
+    {
+      ...call('Doctrine::rollBack', { 'db.operation.name': 'rollback' }),
+      scope: 'io.opentelemetry.contrib.php.doctrine',
+    },
+    { part: 'rollback' },
+  ],
   otelsql: [call('sql.rows', SQL), { part: 'fetch' }],
   otelhttp: [
     {
@@ -58,6 +66,16 @@ const EXAMPLES: Record<string, readonly [SpanOptions, object]> = {
   'Koa, Fastify, hapi and NestJS': [{ attributes: { 'koa.type': 'router' } }, { isNodeFramework: true }],
   'Node.js, sockets': [{ name: 'tcp.connect' }, { part: 'setup' }],
   Prisma: [{ name: 'prisma:engine:connection', attributes: SQL }, { part: 'pool-wait' }],
+  'Prisma 7': [
+    {
+      ...call('prisma:client:db_query', {
+        ...SQL,
+        'db.query.text': '-- Implicit "COMMIT" query via underlying driver',
+      }),
+      scope: 'prisma',
+    },
+    { db: { query: 'COMMIT' } },
+  ],
   BullMQ: [
     {
       kind: 'consumer',

@@ -53,7 +53,8 @@ export function redundantSpansOf(graph: SpanGraph): Uint8Array {
       isRedundant[i] = 1;
       continue;
     }
-    if (outer >= 0) isRedundant[outer] = 1;
+    // The timer that rolls back a slow transaction records its statement as a child of the start.
+    if (outer >= 0 && graph.facts[outer]!.part !== 'outer-begin') isRedundant[outer] = 1;
     enclosing[i] = i;
   }
   return isRedundant;

@@ -112,10 +112,20 @@ export interface Traits {
   readonly system?: string;
   /** What it records as the peer service of a statement, in place of a service. */
   readonly peerService?: 'host' | 'namespace';
+  /** Only the span that connects names the database. */
+  readonly sharesStore?: true;
+  /** The parts of the spans with these operations, whatever their names and statements. */
+  readonly operations?: ReadonlyMap<string, Part>;
+  /** The statements for which it records another text. */
+  readonly statements?: ReadonlyMap<string, string>;
+  /** The gRPC status that it records for a call that has none. The event `cancelled` then says how the call ended. */
+  readonly missingStatus?: string;
+  /** It leaves a gRPC call unmarked that got an error status without an exception. */
+  readonly failsByStatus?: true;
   /** The part of each internal span that no name rule matches. */
   readonly internalPart?: Part;
   /** The meanings of its span events, and of the values of `state`. */
-  readonly events?: Readonly<Record<string, 'acquired' | 'commit' | 'rollback' | Ending>>;
+  readonly events?: Readonly<Record<string, 'acquired' | 'commit' | 'rollback' | 'cancelled' | Ending>>;
   readonly states?: Readonly<Record<string, 'listener' | Ending>>;
   /** The field of a `failed` event that has the reason. */
   readonly reasonField?: string;

@@ -168,6 +168,7 @@ const JAVA: readonly Dialect[] = [
       'https://github.com/micrometer-metrics/micrometer/blob/main/micrometer-core/src/main/java/io/micrometer/core/instrument/binder/grpc/GrpcObservationDocumentation.java',
     isRecent: true,
     shortKeys: { together: ['rpc.type', 'rpc.method', 'grpc.status_code'], keys: { rpcCode: ['grpc.status_code'] } },
+    traits: { missingStatus: 'UNKNOWN', events: { cancelled: 'cancelled' }, failsByStatus: true },
   },
   {
     name: 'Micrometer, JDBC',
@@ -235,6 +236,33 @@ const PHP: readonly Dialect[] = [
       { name: /^mysqli(?:::|_)commit$/i, part: 'commit' },
       { name: /^mysqli(?:::|_)rollback$/i, part: 'rollback' },
     ],
+  },
+  {
+    name: 'pgsql',
+    source: `${PHP_CONTRIB}/PostgreSql/src/PostgreSqlInstrumentation.php`,
+    isRecent: true,
+    // `pg_execute` repeats the text of `pg_prepare`.
+    names: [
+      { name: /^pg_(?:send_)?prepare$/, part: 'prepare' },
+      { name: /^pg_get_result$/, part: 'fetch' },
+      { name: /^pg_p?connect$/, part: 'session' },
+    ],
+  },
+  {
+    name: 'Doctrine',
+    source: `${PHP_CONTRIB}/Doctrine/src/DoctrineInstrumentation.php`,
+    isRecent: true,
+    scope: /^io\.opentelemetry\.contrib\.php\.doctrine$/,
+    // The general rules for drivers know its other names, such as `Doctrine::rollBack`.
+    traits: {
+      system: 'sql',
+      sharesStore: true,
+      operations: new Map([
+        ['prepare', 'prepare'],
+        ['execute', 'execute'],
+      ]),
+      recordsFailures: true,
+    },
   },
 ];
 
@@ -318,6 +346,25 @@ const NODE: readonly Dialect[] = [
     source: 'https://www.prisma.io/docs/orm/prisma-client/observability-and-logging/opentelemetry-tracing',
     isRecent: true,
     names: [{ name: /^prisma:engine:connection$/, part: 'pool-wait' }],
+  },
+  {
+    name: 'Prisma 7',
+    source:
+      'https://github.com/prisma/prisma/blob/97ea359250/packages/client-engine-runtime/src/transaction-manager/transaction-manager.ts',
+    isRecent: true,
+    scope: /^prisma$/,
+    names: [
+      { name: /^prisma:client:start_transaction$/, part: 'outer-begin', among: 'internal' },
+      { name: /^prisma:client:commit_transaction$/, part: 'outer-commit', among: 'internal' },
+      { name: /^prisma:client:rollback_transaction$/, part: 'outer-rollback', among: 'internal' },
+    ],
+    traits: {
+      // The adapters for MariaDB, SQL Server, libSQL and PlanetScale end a transaction with a method of their driver.
+      statements: new Map([
+        ['-- Implicit "COMMIT" query via underlying driver', 'COMMIT'],
+        ['-- Implicit "ROLLBACK" query via underlying driver', 'ROLLBACK'],
+      ]),
+    },
   },
   {
     name: 'BullMQ',

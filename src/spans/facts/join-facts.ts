@@ -6,21 +6,28 @@ import { SLICE } from '../../base/job';
 import { firstWhere } from '../../base/structures/binary-search';
 import { addTo } from '../../base/structures/collections';
 import type { Span, SpanIds } from '../span';
+import { joinStores } from './join-stores';
+import { isOuterEdge, joinTransactions } from './join-transactions';
 import { factsOf, withFacts } from './read-facts';
 import type { SpanFacts } from './span-facts';
 
 /** Reads the facts of all spans. */
 export function* readAllFacts(spans: readonly Span[], ids: SpanIds): Generator<void, void> {
   const [executions, fetches] = [new Map<string, Span[]>(), new Map<string, Span[]>()];
+  let [hasOuterEdge, sharesStore] = [false, false];
   for (let i = 0; i < spans.length; i++) {
     if (i % (SLICE / 4) === SLICE / 4 - 1) yield;
     const span = spans[i]!;
     const facts = factsOf(span);
+    hasOuterEdge ||= isOuterEdge(facts);
+    sharesStore ||= facts.db?.sharesStore === true;
     if (facts.db === undefined || (facts.db.query !== undefined && !facts.db.isJoined)) continue;
     if (span.links.length > 0 && followLinks(span, facts, spans, ids)) continue;
     if (facts.part === 'fetch') addTo(fetches, parentKey(span), span);
     else if (facts.part === 'execute' && span.links.length === 0) addTo(executions, parentKey(span), span);
   }
+  if (hasOuterEdge) yield* joinTransactions(spans, ids);
+  if (sharesStore) yield* joinStores(spans, ids);
   if (executions.size + fetches.size === 0) return;
   yield;
   const prepared = statementsBeside(executions, spans, ['prepare']);

@@ -74,7 +74,7 @@ export function readIsEnqueue(span: Span): boolean {
 
 function partOf(span: Span, fields: Fields, db: DatabaseFacts | undefined, vocabulary: Vocabulary): Part | undefined {
   const { traits } = fields.dialects;
-  const part = namedPartOf(span, fields, db, vocabulary);
+  const part = traits.operations?.get(db?.operation ?? '') ?? namedPartOf(span, fields, db, vocabulary);
   if (part === 'connection' && traits.events?.['acquired'] !== undefined)
     return db?.acquiredAt !== undefined || span.failed ? 'pool-wait' : part;
   if (part !== undefined || span.kind !== 'internal') return part;

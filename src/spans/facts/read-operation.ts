@@ -58,7 +58,7 @@ export function readRpc(fields: Fields): RpcFacts | undefined {
 }
 
 export function readDatabase({ notes }: Span, fields: Fields): DatabaseFacts | undefined {
-  const { system: impliedSystem, events } = fields.dialects.traits;
+  const { system: impliedSystem, events, statements, sharesStore } = fields.dialects.traits;
   const [system = impliedSystem, query] = [textAt(fields, FIELD.system), fields.values[FIELD.query]];
   if (system === undefined && typeof query !== 'string') return undefined;
   let acquiredAt: number | undefined;
@@ -72,8 +72,9 @@ export function readDatabase({ notes }: Span, fields: Fields): DatabaseFacts | u
     system,
     namespace: textAt(fields, FIELD.namespace) ?? textAt(fields, FIELD.databaseIndex),
     port: textAt(fields, FIELD.port),
-    query: typeof query === 'string' ? query : undefined,
+    query: typeof query === 'string' ? (statements?.get(query) ?? query) : undefined,
     isJoined: false,
+    sharesStore: sharesStore === true,
     operation: textAt(fields, FIELD.operation),
     collection: textAt(fields, FIELD.collection),
     summary: textAt(fields, FIELD.summary),

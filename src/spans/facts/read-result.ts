@@ -49,10 +49,11 @@ export function readResult(span: Span, fields: Fields): Result {
   const code = values[FIELD.httpCode];
   const httpCode = typeof code === 'number' ? code : typeof code === 'string' ? Number.parseInt(code, 10) : NaN;
   const httpStatus = httpCode >= 100 ? textAt(fields, FIELD.httpCode) : undefined;
-  const rpcStatus = rpcStatusOf(values[FIELD.rpcCode]);
+  const rpcStatus = values[FIELD.rpcCode] === undefined ? undefined : readRpcStatus(span, fields);
   const errorType = textAt(fields, FIELD.errorType);
   // OpenTracing instrumentation may record the status of a failure without the tag `error`.
-  const hasServerError = (httpCode >= 500 && httpCode < 600) || (rpcStatus !== undefined && RPC_ERROR.test(rpcStatus));
+  const hasServerError =
+    (httpCode >= 500 && httpCode < 600) || (rpcStatus !== undefined && isRpcError(rpcStatus, span, fields));
   // Formats without a status field, such as those of Jaeger and Zipkin, have the status as a tag.
   const tag = textAt(fields, FIELD.status);
   const isOk = !span.failed && !hasServerError && (span.isOk === true || (tag !== undefined && OK_TAG.test(tag)));
@@ -75,6 +76,18 @@ export function readResult(span: Span, fields: Fields): Result {
     thrownMessage: textAt(fields, FIELD.thrownMessage) ?? ending?.reason,
     proxyFlags: textAt(fields, FIELD.proxyFlags),
   };
+}
+
+function readRpcStatus({ failed, notes }: Span, { values, dialects }: Fields): string | undefined {
+  const { missingStatus, events } = dialects.traits;
+  const status = rpcStatusOf(values[FIELD.rpcCode]);
+  if (status !== missingStatus || failed) return status;
+  return notes.some(({ text }) => events?.[text] === 'cancelled') ? 'CANCELLED' : status;
+}
+
+/** By the semantic conventions, each status but OK is an error of a client. */
+function isRpcError(status: string, { kind }: Span, { dialects }: Fields): boolean {
+  return kind === 'client' && dialects.traits.failsByStatus === true ? status !== 'OK' : RPC_ERROR.test(status);
 }
 
 function rpcStatusOf(code: Plain | undefined): string | undefined {

@@ -31,8 +31,6 @@ export function recordedFacts(
     notes: NO_NOTES,
     failed: false,
   };
-  const facts = readFacts({ ...recorded, kind, attributes });
-  return statement === undefined || facts.db === undefined
-    ? facts
-    : { ...facts, db: { ...facts.db, query: statement } };
+  const joined = statement === undefined ? attributes : { ...attributes, 'db.query.text': statement };
+  return readFacts({ ...recorded, kind, attributes: joined });
 }

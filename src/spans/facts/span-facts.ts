@@ -43,6 +43,8 @@ export interface SpanFacts {
  * - `prepare`, `fetch`: it belongs to a statement, but does not execute it.
  * - `execute`: it executes a prepared statement, and does not have its text.
  * - `begin`, `commit`, `rollback`: it has no statement that says so. An internal `commit` runs statements inside it.
+ * - `outer-begin`, `outer-commit`, `outer-rollback`: a library starts or ends a transaction or a savepoint. The
+ *   statement may have a span inside it.
  * - `pool-wait`: it waits for a connection of a pool.
  * - `connect`: it waits for a pool or opens a connection, and does not say which.
  * - `connection`: it lasts while a connection is open, beside the statements of that connection.
@@ -59,6 +61,9 @@ export type Part =
   | 'begin'
   | 'commit'
   | 'rollback'
+  | 'outer-begin'
+  | 'outer-commit'
+  | 'outer-rollback'
   | 'pool-wait'
   | 'connect'
   | 'connection'
@@ -123,9 +128,11 @@ export interface DatabaseFacts {
   /** The database, or the number of a Redis database. */
   readonly namespace: string | undefined;
   readonly port: string | undefined;
-  /** The statement as recorded. With `isJoined`, another span of the same statement has recorded it. */
+  /** The statement as recorded. With `isJoined`, other spans have recorded it or imply it. */
   readonly query: string | undefined;
   readonly isJoined: boolean;
+  /** Its library names the database only on the span that connects. */
+  readonly sharesStore: boolean;
   /** These describe a statement whose text is missing, or is a document. */
   readonly operation: string | undefined;
   readonly collection: string | undefined;

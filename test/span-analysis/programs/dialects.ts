@@ -192,6 +192,27 @@ function bullMqJob(span: RecordedSpan): RecordedSpan {
   return { ...rest, attributes, events: [{ name, at: span.end, fields: { 'bullmq.job.failed.reason': error ?? '' } }] };
 }
 
+const DOCTRINE_STEPS = splitStatements({
+  control: { BEGIN: 'Doctrine::beginTransaction', COMMIT: 'Doctrine::commit', ROLLBACK: 'Doctrine::rollBack' },
+  prepare: 'Doctrine::prepare',
+  execute: 'Doctrine::execute',
+  links: true,
+});
+
+/** The BEGIN has no statement, and the adapter records a comment in place of the end. */
+function prisma7Spans(span: RecordedSpan): Spans {
+  if (!isSql(span)) return [span];
+  const query = { ...span, name: 'prisma:client:db_query', scope: 'prisma' };
+  if (!isControl(span)) return [query];
+  const edge = textOf(span) === 'BEGIN' ? 'start' : textOf(span).toLowerCase();
+  const outer = { ...query, kind: 'internal', name: `prisma:client:${edge}_transaction`, attributes: {} } as const;
+  const attributes = {
+    ...span.attributes,
+    'db.query.text': `-- Implicit "${textOf(span)}" query via underlying driver`,
+  };
+  return edge === 'start' ? [outer] : [{ ...query, id: idBeside(span, 'b'), parent: span.id, attributes }, outer];
+}
+
 export const DIALECTS: Readonly<Record<string, Dialect>> = {
   Micrometer: micrometer(false),
   'Micrometer with nested statements': micrometer(true),
@@ -212,6 +233,19 @@ export const DIALECTS: Readonly<Record<string, Dialect>> = {
     prepare: 'mysqli::prepare',
     execute: 'mysqli_stmt::execute',
   }),
+  Doctrine: {
+    write: (spans) =>
+      DOCTRINE_STEPS.write(spans).map((span) => {
+        if (!isSql(span)) return span;
+        const operation = { 'db.operation.name': span.name.replace('Doctrine::', '').toLowerCase() };
+        const attributes = { ...without(span, /^db\.system/), ...operation };
+        return { ...span, attributes, scope: 'io.opentelemetry.contrib.php.doctrine' };
+      }),
+    reference: (spans) =>
+      spans.map((span) =>
+        isSql(span) ? { ...span, attributes: { ...span.attributes, 'db.system.name': 'sql' } } : span,
+      ),
+  },
   otelsql: splitStatements({
     control: { BEGIN: 'sql.conn.begin_tx', COMMIT: 'sql.tx.commit', ROLLBACK: 'sql.tx.rollback' },
     prepare: 'sql.conn.prepare',
@@ -240,5 +274,6 @@ export const DIALECTS: Readonly<Record<string, Dialect>> = {
           : query;
       }),
   },
+  'Prisma 7': { write: (spans) => spans.flatMap(prisma7Spans) },
   BullMQ: { write: (spans) => spans.map(bullMqJob) },
 };
