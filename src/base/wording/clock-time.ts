@@ -1,8 +1,8 @@
 /** Formatting of the times that a clock shows, as opposed to the time since the start of a run. */
 
 const DAY_S = 86_400;
-/** A log without dates begins in 1970, and one without years in 2004 (src/formats/io/timestamps.ts). */
-const [YEAR_2004_US, YEAR_2005_US] = [1_072_915_200_000_000, 1_104_537_600_000_000];
+/** A log without dates begins in 1970, and one without years in 2003 or 2004 (src/formats/io/missing-years.ts). */
+const [YEAR_2003_US, YEAR_2005_US] = [1_041_379_200_000_000, 1_104_537_600_000_000];
 const [YEAR_2000_MS, YEAR_2200_MS] = [946_684_800_000, 7_258_118_400_000];
 
 /**
@@ -12,7 +12,7 @@ const [YEAR_2000_MS, YEAR_2200_MS] = [946_684_800_000, 7_258_118_400_000];
 export function clockTime(start: number | undefined, us: number, form: 'time' | 'dated' = 'time'): string | undefined {
   if (start === undefined) return undefined;
   const text = dateText(start + us);
-  const from = form === 'time' || start < YEAR_2004_US ? 'YYYY-MM-DD ' : start < YEAR_2005_US ? 'YYYY-' : '';
+  const from = form === 'time' || start < YEAR_2003_US ? 'YYYY-MM-DD ' : start < YEAR_2005_US ? 'YYYY-' : '';
   return text.slice(from.length);
 }
 

@@ -15,6 +15,7 @@ import { createLogReader, firstItems, logFiles, logLines } from '../logs/log-lin
 import type { LogSource } from '../logs/log-lines';
 import { isJsonObject, jsonObjectsIn, plainOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
+import { calendarOfTimes } from '../io/log-calendar';
 import { createMicrosecondParser } from '../io/timestamps';
 import { maelstromLines, messageKey, messageOf } from './maelstrom-lines';
 import type { MaelstromLine, Message } from './maelstrom-lines';
@@ -79,9 +80,11 @@ interface Exchange {
 function* toRawEvents(lines: readonly MaelstromLine[], context: ReadContext): Generator<void, RawEvent[]> {
   const messages = lines.filter(hasMessage);
   const { owners, writers } = findWriters(messages);
-  const parseTime = createMicrosecondParser();
   // Times in whole seconds, as Go logs them, would put most of a run at one instant, so they are not used.
   const isTimed = messages.every(({ time }) => time !== undefined && /[.,]\d|\d{13}/.test(time));
+  const calendar = calendarOfTimes(isTimed ? lines : [], ({ time }) => time);
+  for (const note of calendar.notes) context.note(note);
+  const parseTime = createMicrosecondParser(calendar);
   const exchanges = findExchanges(messages);
   const events: RawEvent[] = [];
   const silent = new Set<string>();

@@ -105,7 +105,7 @@ export function hasComposePrefixes(text: string): boolean {
 }
 
 const DATE =
-  String.raw`\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[/.]\d\d?[/.]\d{4}` +
+  String.raw`\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[-/.]\d\d?[-/.]\d{4}` +
   String.raw`|\d\d?[/ -][A-Z][a-z]{2}[/ -]\d{4}|[A-Z][a-z]{2} {1,2}\d\d?`;
 const TIME_OF_DAY = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d+)?(?: ?[AP]M\b)?(?:Z| ?UTC\b| ?[+-]\d\d:?\d\d\b)?`;
 /** A date and time, a time of day, or a Unix time. */

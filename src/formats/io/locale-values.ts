@@ -48,12 +48,26 @@ export function meaningsOf({ readings }: Ambiguity, match: RegExpExecArray): str
 }
 
 /** Returns the reading with which every value is valid, if there is exactly one. */
-export function provenReading({ pattern, readings }: Ambiguity, values: Iterable<unknown>): Reading | undefined {
+export function provenReading(ambiguity: Ambiguity, values: Iterable<unknown>): Reading | undefined {
+  const valid = validReadings(ambiguity, values);
+  return valid.length === 1 ? valid[0] : undefined;
+}
+
+/** Returns the readings with which every value is valid. There is none if the values mix both notations. */
+export function validReadings({ pattern, readings }: Ambiguity, values: Iterable<unknown>): readonly Reading[] {
   let valid: readonly Reading[] = readings;
   for (const value of values) {
     const match = typeof value === 'string' ? pattern.exec(value) : null;
     const fitting = match === null ? [] : readings.filter((read) => read(match) !== undefined);
     if (fitting.length > 0) valid = valid.filter((read) => fitting.includes(read));
   }
-  return valid.length === 1 ? valid[0] : undefined;
+  return valid;
+}
+
+/** Returns the order of day and month that gives the shorter duration, if the durations differ. */
+export function shorterDateReading(durationOf: (read: Reading) => number | bigint): Reading | undefined {
+  const [monthFirst, dayFirst] = DAY_OR_MONTH.readings;
+  const [a, b] = [durationOf(monthFirst), durationOf(dayFirst)];
+  if (a === b) return undefined;
+  return a < b ? monthFirst : dayFirst;
 }

@@ -8,11 +8,18 @@ export interface Timestamps {
   read(text: string): bigint | undefined;
 }
 
-/** Creates a parser for one log. The first bare number determines the unit of all bare numbers. */
-export function createTimestamps(): Timestamps {
+export interface DateCorrection {
+  /** Returns the days to add to the result of `parseDateTime` for a partial date. */
+  daysToAdd(partialDate: string): number;
+}
+
+/**
+ * Creates a parser for one log. The first bare number determines the unit of all bare numbers. Without a `correction`,
+ * the day of a partial date is provisional.
+ */
+export function createTimestamps(correction?: DateCorrection): Timestamps {
   let unitNs: bigint | undefined;
   let last: bigint | undefined;
-  const correctionOf = createDateCorrection();
   return {
     read(text) {
       const trimmed = text.trim();
@@ -24,7 +31,10 @@ export function createTimestamps(): Timestamps {
       if (seconds !== null) return BigInt(seconds[1]!) * SECOND + fractionNs(seconds[2]);
       const time = parseDateTime(trimmed);
       if (time === undefined) return undefined;
-      if (time.dated) return time.ns + BigInt(correctionOf(trimmed)) * 2n * HALF_DAY;
+      if (time.dated) {
+        const date = correction && partialDateOf(trimmed);
+        return date === undefined ? time.ns : time.ns + BigInt(correction!.daysToAdd(date)) * 2n * HALF_DAY;
+      }
       // Without a date, a drop of more than half a day means that midnight has passed.
       const days =
         last === undefined ? 0n : (last - time.ns + (last < time.ns ? -HALF_DAY : HALF_DAY)) / (2n * HALF_DAY);
@@ -33,36 +43,15 @@ export function createTimestamps(): Timestamps {
   };
 }
 
-/** The days since 1970 of a date such as `03/04/2026`: month first, and day first. NaN if that order is impossible. */
-type DateReadings = readonly [monthFirst: number, dayFirst: number];
-
-/**
- * Returns a function that gives the days to add to a date that was read month first. A day above 12 decides the order
- * of a log. Otherwise its second date does, by the shorter distance. The first date stays, because it is the origin.
- */
-function createDateCorrection(): (text: string) => number {
-  let first: DateReadings | undefined;
-  let order: 0 | 1 | undefined;
-  return (text) => {
-    const match = MONTH_FIRST.exec(text);
-    if (match === null) return 0;
-    const [a, b, year] = [Number(match[1]), Number(match[2]), Number(match[3])];
-    const readings: DateReadings = [a > 12 ? NaN : daysOf(year, a, b), b > 12 ? NaN : daysOf(year, b, a)];
-    if (readings.every(Number.isNaN)) return 0;
-    first ??= readings;
-    const steps = [readings[0] - first[0], readings[1] - first[1]] as const;
-    if (steps.every(Number.isNaN)) return (a > 12 ? readings[1] : readings[0]) - daysOf(year, a, b);
-    if (steps.some(Number.isNaN)) order = Number.isNaN(steps[0]) ? 1 : 0;
-    else if (steps[0] !== 0) order ??= Math.abs(steps[1]) < Math.abs(steps[0]) ? 1 : 0;
-    const origin = Number.isNaN(first[0]) ? first[1] : first[0];
-    return origin + steps[order ?? 0] - daysOf(year, a, b);
-  };
+/** Returns the date of a time if it lacks the year or the order of day and month. log-calendar.ts decides its day. */
+export function partialDateOf(time: string): string | undefined {
+  return PARTIAL_DATE.exec(time)?.[1];
 }
 
 /** Creates a parser that returns microseconds. It parses the date only once for the lines of one second. */
-export function createMicrosecondParser(): (text: string | undefined) => number | undefined {
-  const timestamps = createTimestamps();
-  let last = { before: '', after: '', us: 0 };
+export function createMicrosecondParser(correction?: DateCorrection): (text: string | undefined) => number | undefined {
+  const timestamps = createTimestamps(correction);
+  let last: { readonly before: string; readonly after: string; readonly us: number } | undefined;
   return (text) => {
     if (text === undefined) return undefined;
     const fraction = FRACTION.exec(text);
@@ -71,10 +60,10 @@ export function createMicrosecondParser(): (text: string | undefined) => number 
       text.slice((fraction?.index ?? 0) + (fraction?.[0].length ?? 0)),
     ];
     const us = fraction === null ? 0 : Number(fraction[1]!.padEnd(6, '0'));
-    if (fraction !== null && before === last.before && after === last.after) return last.us + us;
+    if (before === last?.before && after === last.after) return last.us + us;
     const ns = timestamps.read(text);
     if (ns === undefined) return undefined;
-    if (fraction !== null) last = { before, after, us: Number(ns / 1000n) - us };
+    last = { before, after, us: Number(ns / 1000n) - us };
     return Number(ns / 1000n);
   };
 }
@@ -82,6 +71,7 @@ export function createMicrosecondParser(): (text: string | undefined) => number 
 const FRACTION = /(?<=:\d\d)[.,](\d{1,6})\d*/;
 const SECOND = 1_000_000_000n;
 const HALF_DAY = 43_200n * SECOND;
+export const DAY_US = 86_400_000_000;
 
 /**
  * Infers the unit from the length of a current Unix time: 10 digits in seconds, 13 in milliseconds, 16 in microseconds.
@@ -94,13 +84,19 @@ function unitOf(digits: number): bigint {
 }
 
 const YEAR_FIRST = /^(\d{4})[-/](\d{1,2})[-/](\d{1,2})/;
-const MONTH_FIRST = /^(\d{1,2})\/(\d{1,2})\/(\d{4})/;
+const MONTH_FIRST = /^(0?\d|1[0-2])\/(\d{1,2})\/(\d{4}):?/;
 /** `02.03.2026` as in much of Europe, `02/Mar/2026` as web servers write it. */
 const DAY_FIRST = /^(\d{1,2})[./ -](\d{1,2}|[A-Z][a-z]{2})[./ -](\d{4}):?/;
 /** `Mar  2` as syslog writes it, or `02 Mar` as Redis 4 does: without a year. */
 const NO_YEAR = /^(?:([A-Z][a-z]{2}) {1,2}(\d{1,2})|(\d{1,2}) ([A-Z][a-z]{2}))/;
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-/** Year assumed for dates without one. It must be a leap year. */
+const MONTH = `(?:${MONTHS.join('|')})`;
+/** One of the first two numbers must be a month. */
+const NUMERIC_DATE = String.raw`(?:(?:0?\d|1[0-2])[-./]\d\d?|\d\d[-./](?:0?\d|1[0-2]))[-./]\d{4}`;
+const PARTIAL_DATE = new RegExp(
+  String.raw`^\s*(${NUMERIC_DATE}|(?:${MONTH} {1,2}\d\d?|\d\d? ${MONTH})(?![-./ ]?\d{4}))(?!\d)`,
+);
+/** The provisional year of a date without one. It must be a leap year. */
 export const DEFAULT_YEAR = 2004;
 const TIME =
   /^[T\s,]*(\d{1,2}):(\d{2})(?::(\d{2})(?:[.,:](\d{1,9})\d*)?)?\s*([AaPp][Mm])?\s*(?:Z|UTC|([+-])(\d{2}):?(\d{2}))?$/;

@@ -3,8 +3,11 @@
  * 1970. Such times are made relative to the first event, whose date is reported in a note.
  */
 
+import { memoize } from '../../base/structures/memoize';
 import { dateText } from '../../base/wording/clock-time';
+import { calendarOfTimes } from '../io/log-calendar';
 import { createTimestamps } from '../io/timestamps';
+import type { DateCorrection } from '../io/timestamps';
 
 /** Microseconds per unit. */
 const UNITS: { readonly [unit: string]: number } = { ns: 0.001, us: 1, ms: 1000, s: 1_000_000 };
@@ -56,7 +59,7 @@ export function createTimeConverter(): TimeConverter {
     const us = exactDifference(t, origin) * usPerUnit;
     return usPerUnit === 1 ? us : Math.round(us);
   };
-  const timestamps = createTimestamps();
+  const timestamps = createTimestamps(createRunningCalendar());
   return {
     read(value) {
       const time = timeOf(value);
@@ -91,6 +94,21 @@ export function createTimeConverter(): TimeConverter {
         ? undefined
         : `Times are counted from the first event, ${dateText(Number(origin) * usPerUnit)} UTC.`;
     },
+  };
+}
+
+/**
+ * A trace file is drawn while it is read, so a later line cannot move the earlier events. Each date therefore gets its
+ * distance from the first date, in the calendar of the first two dates and itself.
+ */
+function createRunningCalendar(): DateCorrection {
+  const firstDates: string[] = [];
+  return {
+    daysToAdd: memoize((date: string) => {
+      if (firstDates.length < 2) firstDates.push(date);
+      const { daysToAdd } = calendarOfTimes([...firstDates, date], (each) => each);
+      return daysToAdd(date) - daysToAdd(firstDates[0]!);
+    }),
   };
 }
 

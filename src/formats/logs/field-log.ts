@@ -8,6 +8,7 @@ import { addRawEvents } from '../events/raw-events';
 import { NO_REPORTS } from '../io/accounting';
 import type { Reporter } from '../io/accounting';
 import { splitLoggerPrefix } from '../io/line-prefix';
+import { calendarOfTimes } from '../io/log-calendar';
 import type { ReadContext } from '../io/reader';
 import { plainOf } from '../plain';
 import { createShivizReader, looksLikeShiviz } from '../shiviz/read';
@@ -150,7 +151,9 @@ function* addFieldLog(text: string, context: ReadContext): Generator<void, void>
       : addTextLog(unwrapped(lines), context);
   }
 
-  const parseTime = createMicrosecondParser();
+  const calendar = calendarOfTimes(lines, ({ time }) => time);
+  for (const note of calendar.notes) context.note(note);
+  const parseTime = createMicrosecondParser(calendar);
   const untimed: number[] = [];
   const events = yield* fieldEvents(lines, (line) => {
     const t = parseTime(line.time && timeOf(line));

@@ -1,10 +1,14 @@
 /** Finds the time of a log line in any layout: in a prefix, or in a field of JSON or logfmt. */
+import { memoize } from '../../base/structures/memoize';
 import { splitLoggerPrefix } from '../io/line-prefix';
-import { createMicrosecondParser } from '../io/timestamps';
+import { calendarOfTimes } from '../io/log-calendar';
+import { DAY_US, createMicrosecondParser, partialDateOf } from '../io/timestamps';
 
 export interface LineTime {
   /** Microseconds since 1970, or since an arbitrary origin if the time has no date. */
   readonly us: number;
+  /** The date, if it lacks the year or the order of day and month. The day of `us` is then provisional. */
+  readonly partialDate: string | undefined;
   /** The unit of the last digit, in microseconds. */
   readonly resolution: number;
   /** The zone as the line has it. Undefined for a local time, which is read as UTC. */
@@ -31,7 +35,7 @@ export const AMBIGUOUS_ZONES: ReadonlyMap<string, string> = new Map([
 
 const MONTH = '(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)';
 const DATE =
-  String.raw`\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[/.]\d\d?[/.]\d{4}` +
+  String.raw`\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[-/.]\d\d?[-/.]\d{4}` +
   String.raw`|\d\d?[/ -]${MONTH}[/ -]\d{4}|${MONTH} {1,2}\d\d?|\d\d? ${MONTH}`;
 const DATE_TIME = new RegExp(
   String.raw`(?<![\d:])((?:(?:${DATE})[T ,:]{1,2})?\d\d?:\d\d:\d\d(?:[.,](\d+))?(?: ?[AP]M\b)?)` +
@@ -40,11 +44,14 @@ const DATE_TIME = new RegExp(
 const TIME_FIELD = /(?:^|[\s{,])"?(?:ts|time|timestamp|@timestamp|t)"? ?[:=] ?"?(\d+(?:\.\d+)?)(?![\d:/-])/i;
 /** The time field of a JSON line. It comes last if the keys are sorted. */
 const JSON_TIME = /"(?:ts|time|timestamp|@timestamp)" ?: ?"[^"]*\d:\d\d:\d\d[^"]*"/;
+/** The time field of Python's JSON logger, which Patroni uses. It can follow a long message. */
+const PYTHON_TIME = /"asctime" ?: ?"([^"]+)"/;
 /** A leading number: a Unix time, seconds with decimals, or milliseconds since the start. */
 const LEADING_NUMBER = /^\[? *(\d{5,19}(?:\.\d+)?|\d+\.\d{3,})\]?\s/;
 /** A time later in the line is part of its text. */
 const PREFIX_CHARS = 120;
 const HOUR_US = 3_600_000_000;
+const MAX_CACHED_PAIRS = 1000;
 
 export type ReadTime = (line: string) => LineTime | undefined;
 
@@ -67,12 +74,16 @@ export function createTimeReader(): ReadTime {
     const us = parse(match?.[1]);
     if (match === null || us === undefined) {
       const field = TIME_FIELD.exec(line);
-      return field === null ? undefined : numericTime(field[1]!);
+      if (field !== null) return numericTime(field[1]!);
+      const asctime = line[0] === '{' ? PYTHON_TIME.exec(line)?.[1] : undefined;
+      const time = asctime === undefined ? undefined : search(asctime);
+      return time && { ...time, end: 0 };
     }
     const [whole, , fraction = '', zone] = match;
     const start = (jsonTime?.index ?? 0) + match.index;
     const resolution = powerOfTen(Math.max(0, 6 - fraction.length));
-    const time = { us: us - offsetOf(zone), resolution, zone, end: start + whole.length, isTimeOfDay: true };
+    const [partialDate, end] = [partialDateOf(whole), start + whole.length];
+    const time = { us: us - offsetOf(zone), partialDate, resolution, zone, end, isTimeOfDay: true };
     readInSameMinute = sameMinuteReader(line, start, time);
     return time;
   }
@@ -98,11 +109,11 @@ function sameMinuteReader(line: string, start: number, time: LineTime): ReadTime
     return us;
   };
   const minuteUs = time.us - secondsIn(line);
-  const { resolution, zone, end } = time;
+  const { partialDate, resolution, zone, end } = time;
   return (text) => {
     const us =
       text.slice(start, from) === minute && text.slice(to, end + 1) === suffix ? minuteUs + secondsIn(text) : NaN;
-    return Number.isNaN(us) ? undefined : { us, resolution, zone, end, isTimeOfDay: true };
+    return Number.isNaN(us) ? undefined : { us, partialDate, resolution, zone, end, isTimeOfDay: true };
   };
 }
 
@@ -120,12 +131,25 @@ export function numericTime(text: string, end = 0): LineTime {
   const resolution = Math.max(1, unit / powerOfTen(fraction?.length ?? 0));
   return {
     us: Math.round(Number(text) * unit),
+    partialDate: undefined,
     resolution,
     zone: isUnix ? 'UTC' : undefined,
     end,
     isTimeOfDay: isUnix,
   };
 }
+
+/** Returns the time between two lines before the calendar of their log is decided, as if it had no other line. */
+export function provisionalGapUs(from: LineTime, to: LineTime): number {
+  const [a, b] = [from.partialDate, to.partialDate];
+  return to.us - from.us + (a === undefined || b === undefined ? 0 : daysToAddToGap(`${a}\n${b}`) * DAY_US);
+}
+
+const daysToAddToGap = memoize((pair: string): number => {
+  const dates = pair.split('\n');
+  const { daysToAdd } = calendarOfTimes(dates, (date) => date);
+  return daysToAdd(dates[1]!) - daysToAdd(dates[0]!);
+}, MAX_CACHED_PAIRS);
 
 function powerOfTen(exponent: number): number {
   return Number(`1e${exponent}`);

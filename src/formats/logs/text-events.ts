@@ -5,6 +5,7 @@ import type { RawEvent } from '../events/raw-event';
 import type { Reporter } from '../io/accounting';
 import { splitLoggerPrefix } from '../io/line-prefix';
 import type { LoggerPrefix } from '../io/line-prefix';
+import { calendarOfTimes } from '../io/log-calendar';
 import { createMicrosecondParser } from '../io/timestamps';
 import { isComposeStatus } from './log-lines';
 import type { LogLine, LogSource } from './log-lines';
@@ -21,12 +22,14 @@ export interface TextEvents {
   readonly anonymous: number;
   /** True if some message has a peer that also writes to the log. */
   readonly hasKnownPeer: boolean;
+  /** Sentences on what was guessed about the dates. */
+  readonly dateNotes: readonly string[];
 }
 
 interface ParsedLine {
   readonly number: number;
   readonly source: LogSource | undefined;
-  readonly t: number | undefined;
+  readonly time: string | undefined;
   readonly tags: readonly string[];
   /** The text after the logger prefix. */
   readonly text: string;
@@ -55,11 +58,14 @@ export function* textEvents(lines: Iterable<LogLine>, accounting: Reporter): Gen
     names.addWriter(writer, instanceOf(signatures[n]!.self === undefined ? source : undefined));
     if (source !== undefined) owners.set(source, owners.has(source) && owners.get(source) !== writer ? null : writer);
   }
+  const calendar = calendarOfTimes(parsed, ({ time }) => time);
+  const parseTime = createMicrosecondParser(calendar);
   const events: RawEvent[] = [];
   let anonymous = 0;
   for (const [n, line] of parsed.entries()) {
     if (n % SLICE === SLICE - 1) yield;
-    const { number, source, t, phrases, text } = line;
+    const { number, source, phrases, text } = line;
+    const t = parseTime(line.time);
     if (phrases !== undefined) {
       const writer = writers[line.signature];
       if (writer === undefined) {
@@ -85,23 +91,22 @@ export function* textEvents(lines: Iterable<LogLine>, accounting: Reporter): Gen
     else accounting.skip(number, 'this line has no message and names no node');
   }
   const hasKnownPeer = signatures.some(({ peer }, n) => writers[n] !== undefined && names.isWriter(peer));
-  return { events, anonymous, hasKnownPeer };
+  return { events, anonymous, hasKnownPeer, dateNotes: calendar.notes };
 }
 
 function* parseLines(
   lines: Iterable<LogLine>,
   names: NodeNames,
 ): Generator<void, { parsed: ParsedLine[]; signatures: Signature[] }> {
-  const parseTime = createMicrosecondParser();
   const parsed: ParsedLine[] = [];
   const signatures: Signature[] = [];
   const signatureIndexes = new Map<string, number>();
   const sharedTags = memoize((joined: string) => joined.split('\n'));
   for (const { number, source, time: runtimeTime, text: line } of lines) {
-    const { time, tags: ownTags, rest: text } = splitPrefix(line);
+    const { time: ownTime, tags: ownTags, rest: text } = splitPrefix(line);
     const tags = ownTags.length === 0 ? ownTags : sharedTags(ownTags.join('\n'));
     // The runtime's time is on every line of a container, and has a date and a zone.
-    const t = parseTime(runtimeTime ?? time);
+    const time = runtimeTime ?? ownTime;
     const { phrases, head = '' } = parsePhrases(text) ?? {};
     let signature = -1;
     if (phrases !== undefined) {
@@ -111,7 +116,7 @@ function* parseLines(
       signatureIndexes.set(key, signature);
     }
     for (const { peer, kind } of phrases ?? []) names.addPeer(peer, kind === 'deliver');
-    if (parsed.push({ number, source, t, tags, text, phrases, signature }) % SLICE === 0) yield;
+    if (parsed.push({ number, source, time, tags, text, phrases, signature }) % SLICE === 0) yield;
   }
   return { parsed, signatures };
 }

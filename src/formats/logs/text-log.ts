@@ -58,12 +58,13 @@ export function explainTextLog(text: string): string | undefined {
 export function* addTextLog(lines: Iterable<LogLine>, context: ReadContext): Generator<void, void> {
   // A log without any message is refused with one error instead of a warning for each line.
   const skipped: [number, string][] = [];
-  const { events, anonymous } = yield* textEvents(lines, {
+  const { events, anonymous, dateNotes } = yield* textEvents(lines, {
     skip: (line, reason) => skipped.push([line as number, reason]),
     ignore: context.ignore,
   });
   if (!events.some(isRawSendOrDelivery))
     return context.error(anonymous > 0 ? NO_WRITER : 'no line of this log says who sent a message to whom');
   for (const [line, reason] of skipped) context.skip(line, reason);
+  for (const text of dateNotes) context.note(text);
   yield* addRawEvents(events, context, { oneLine: 'whole' });
 }

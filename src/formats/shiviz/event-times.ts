@@ -3,6 +3,7 @@ import { minimalSkew } from '../events/clock-skew';
 import type { ShivizContext } from './context';
 import type { LogEvents } from './events';
 import type { LogEventTimes } from './rows';
+import { calendarOfTimes } from '../io/log-calendar';
 import { createTimestamps } from '../io/timestamps';
 
 export type LogTimes = LogEventTimes & { readonly ns: readonly bigint[] };
@@ -19,12 +20,13 @@ const TIME_FIELDS = ['timestamp', 'time', 'date', 'ts'];
 export function readEventTimes({ events }: LogEvents, { noteOnTimes }: ShivizContext): LogTimes | undefined {
   const name = TIME_FIELDS.find((field) => events.length > 0 && events[0]!.record.fields[field] !== undefined);
   if (name === undefined) return undefined;
-  const timestamps = createTimestamps();
   // Date and time may be separate fields.
   const date = name === 'date' ? undefined : events[0]!.record.fields['date'];
-  const parsed = events.map(({ record: { fields } }) =>
-    timestamps.read(date === undefined ? (fields[name] ?? '') : `${fields['date'] ?? ''} ${fields[name] ?? ''}`),
+  const texts = events.map(({ record: { fields } }) =>
+    date === undefined ? (fields[name] ?? '') : `${fields['date'] ?? ''} ${fields[name] ?? ''}`,
   );
+  const calendar = calendarOfTimes(texts, (text) => text);
+  const parsed = texts.map(createTimestamps(calendar).read);
   // If most times are dates, one near 1970 comes from a clock that was not set yet.
   const dated = parsed.filter((time) => time !== undefined && time > DATES_FROM_NS).length * 2 > parsed.length;
   const times = parsed.map((time) => (dated && time !== undefined && time < DATES_FROM_NS ? undefined : time));
@@ -33,6 +35,7 @@ export function readEventTimes({ events }: LogEvents, { noteOnTimes }: ShivizCon
     noteOnTimes('The times of this log can’t be read. Events are shown in order only.');
     return undefined;
   }
+  for (const note of calendar.notes) noteOnTimes(note);
   if (missingCount > 0) {
     const { line } = events[times.indexOf(undefined)]!.record;
     noteOnTimes(

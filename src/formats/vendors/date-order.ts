@@ -1,6 +1,6 @@
 /** Decides whether the dates of a portal's export start with the day or with the month. That depends on its locale. */
 import { addTo } from '../../base/structures/collections';
-import { DAY_OR_MONTH, meaningsOf, provenReading } from '../io/locale-values';
+import { DAY_OR_MONTH, meaningsOf, shorterDateReading, validReadings } from '../io/locale-values';
 import type { Reading } from '../io/locale-values';
 import { parseDateTime } from '../io/timestamps';
 
@@ -26,8 +26,8 @@ export function dateOrderOf(starts: readonly Start[]): DateOrder {
   const traces = [...dates.values()];
   const all = traces.flat();
   const values = starts.map(({ value }) => value);
-  const isMixed = DAY_OR_MONTH.readings.every((read) => all.some((match) => read(match) === undefined));
-  const proven = provenReading(DAY_OR_MONTH, values) ?? (isMixed ? undefined : shorterReading(traces));
+  const valid = validReadings(DAY_OR_MONTH, values);
+  const proven = valid.length < 2 ? valid[0] : shorterReading(traces);
   const read = proven ?? shorterReading([all]) ?? DAY_OR_MONTH.readings[0];
   return {
     isProven: proven !== undefined || all.every((match) => meaningsOf(DAY_OR_MONTH, match).length < 2),
@@ -44,11 +44,7 @@ function matchOf(value: unknown): RegExpExecArray | null {
 
 /** Returns the reading with which the groups of dates take less time, if they differ. */
 function shorterReading(groups: readonly (readonly RegExpExecArray[])[]): Reading | undefined {
-  const totalOf = (read: Reading): bigint => groups.reduce((sum, dates) => sum + rangeNs(dates, read), 0n);
-  const [monthFirst, dayFirst] = DAY_OR_MONTH.readings;
-  const difference = totalOf(monthFirst) - totalOf(dayFirst);
-  if (difference === 0n) return undefined;
-  return difference < 0n ? monthFirst : dayFirst;
+  return shorterDateReading((read) => groups.reduce((sum, dates) => sum + rangeNs(dates, read), 0n));
 }
 
 function rangeNs(dates: readonly RegExpExecArray[], read: Reading): bigint {

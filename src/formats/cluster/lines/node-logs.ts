@@ -33,7 +33,7 @@ export interface NodeLogs {
 const ADVICE = 'Give each node its own file, oldest line first.';
 
 export function nodeLogsOf(all: readonly Stream[], system: System, context: ReadContext): NodeLogs {
-  completeDates(all);
+  completeDates(all, context);
   putOldestFirst(all);
   const streams = withoutForeignLines(named(all, context), context);
   const managed = managedNodesOf(streams, system.manager);

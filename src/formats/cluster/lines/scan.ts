@@ -6,7 +6,8 @@ import type { StoredFile } from '../../io/stored';
 import { cleanLine } from '../../io/line-prefix';
 import type { ReadContext } from '../../io/reader';
 import { QUICK_BYTES } from '../../io/sniff';
-import { createTimeReader, numericTime } from '../../logs/line-time';
+import { DAY_US } from '../../io/timestamps';
+import { createTimeReader, numericTime, provisionalGapUs } from '../../logs/line-time';
 import type { LineTime, ReadTime } from '../../logs/line-time';
 import type { Groups } from '../rules/expression';
 import { literalFilter } from '../rules/literal-filter';
@@ -28,6 +29,8 @@ export class Line {
   readonly number: number;
   /** Microseconds by the node's clock. A line without a time gets that of the line before it. */
   t: number;
+  /** See `LineTime`. */
+  partialDate: string | undefined;
   /** The unit of the last digit of the time, or 0 if the line has no time. */
   resolution: number;
   readonly timeEnd: number;
@@ -37,6 +40,7 @@ export class Line {
     this.#source = source;
     this.number = number;
     this.t = time?.us ?? NaN;
+    this.partialDate = time?.partialDate;
     this.resolution = time?.resolution ?? 0;
     this.timeEnd = timeEnd;
     this.hits = hits;
@@ -73,7 +77,6 @@ const SLICE_STEPS = 300_000;
 const MAX_ABANDONED = 20;
 /** The time of a line ends within this many columns of that of the previous line. */
 const MAX_COLUMN_SHIFT = 8;
-const DAY_US = 86_400_000_000;
 /** Blank lines, Markdown code fences, and the separator between the groups of grep. */
 const NO_CONTENT = /^(?:\s*$|```|--$)/;
 
@@ -179,12 +182,14 @@ function timeOf(
   }
   const time = readTime(text);
   if (time === undefined) return undefined;
-  // A distant time in another column is part of the text, as in the output of a tool or in an SQL statement.
-  const isQuoted =
-    last !== undefined &&
-    Math.abs(time.end - last.end) > MAX_COLUMN_SHIFT &&
-    (time.us < last.us - MAX_REORDERING_US || time.us > last.us + DAY_US);
-  return isQuoted && !isMatched ? undefined : (stream.lastTime = time);
+  return last !== undefined && !isMatched && isQuoted(time, last) ? undefined : (stream.lastTime = time);
+}
+
+/** A distant time in another column is part of the text, as in the output of a tool or in an SQL statement. */
+function isQuoted(time: LineTime, last: LineTime): boolean {
+  if (Math.abs(time.end - last.end) <= MAX_COLUMN_SHIFT) return false;
+  const gap = provisionalGapUs(last, time);
+  return gap < -MAX_REORDERING_US || gap > DAY_US;
 }
 
 function readField(time: string, readTime: ReadTime): LineTime | undefined {
@@ -203,6 +208,7 @@ function useHostTimes(stream: OpenStream): void {
   stream.firstTime = times[0];
   lines.forEach((line, n) => {
     line.t = times[n]?.us ?? NaN;
+    line.partialDate = times[n]?.partialDate;
     line.resolution = times[n]?.resolution ?? 0;
   });
 }
