@@ -1,6 +1,7 @@
-# Patroni. These rules apply together with those for PostgreSQL, because one log often has the lines of both.
+# Patroni, with the log types plain and json. In JSON, a quotation mark precedes the message instead of the level.
+# These rules apply together with those for PostgreSQL, because one log often has the lines of both.
 title: Patroni
-detect: 'INFO: (no action\. +[Ii] am |Lock owner: \S+; I am |promoted self to leader|[Dd]emot(ed|ing) self |acquired session lock as a leader)'
+detect: '(INFO: |")(no action\. +[Ii] am |Lock owner: \S+; I am |promoted self to leader|[Dd]emot(ed|ing) self |acquired session lock as a leader)'
 leaderRole: primary
 termName: timeline
 splitBrain: true
@@ -19,10 +20,10 @@ rules:
     examples: ['WARNING: Postgresql is not running.']
   - match: '(?<running>no action\.|postmaster pid=|is ready to accept|checkpoint complete)|Postgresql is not running'
     examples: ['WARNING: Postgresql is not running.']
-  - match: 'INFO: postmaster pid=\d'
+  - match: '(INFO: |")postmaster pid=\d'
     restart: true
-    examples: ['INFO: postmaster pid=28605']
-  - match: 'INFO: (Leader key released|Demoting self \((immediate|offline))'
+    examples: ['INFO: postmaster pid=28605', '"levelname": "INFO", "message": "postmaster pid=28605"']
+  - match: '(INFO: |")(Leader key released|Demoting self \((immediate|offline))'
     stop: true
     examples: ['INFO: Leader key released', 'INFO: Demoting self (immediate-nolock)']
 
@@ -52,22 +53,22 @@ rules:
     handover: true
     note: starts a switchover
     examples: ['INFO: manual failover: demoting myself', 'INFO: switchover: demoting myself']
-  - match: 'INFO: (demoting self because .* [Ii] was a leader|Demoting self \(offline)'
+  - match: '(INFO: |")(demoting self because .* [Ii] was a leader|Demoting self \(offline)'
     leading: begins to step down
     examples:
       - 'INFO: demoting self because I do not have the lock and I was a leader'
       - 'INFO: Demoting self (offline)'
-  - match: 'INFO: acquired session lock as a leader'
+  - match: '(INFO: |")acquired session lock as a leader'
     leading: acquires the leader lock
     examples: ['INFO: acquired session lock as a leader']
-  - match: 'INFO: demoted self '
+  - match: '(INFO: |")demoted self '
     was: primary
     role: standby
     examples: ['INFO: demoted self because failed to update leader lock in DCS']
 
   # The leader lock is in the distributed configuration store (DCS). A node that cannot reach the DCS can still
   # reach the primary, so these lines are no complaint.
-  - match: 'failed to update leader lock|INFO: (demot\w+ self because )?DCS is not accessible'
+  - match: 'failed to update leader lock|(INFO: |")(demot\w+ self because )?DCS is not accessible'
     note: cannot reach the leader lock
     examples: ['ERROR: failed to update leader lock']
   # The loser of an ordinary race for the lock logs this line once. If it repeats, no node has taken the lock.
