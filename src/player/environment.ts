@@ -27,6 +27,8 @@ export interface LoadedRun {
   readonly includesDiagram?: ((diagram: AnnotatedDiagram) => boolean) | undefined;
   /** The view of a span trace that is on screen. By default, the shape of the trace decides. */
   readonly spanView?: { readonly kind: PictureKind; readonly focusSpan?: number | undefined } | undefined;
+  /** The names of the lanes that the author has hidden in a recording. */
+  readonly hiddenLanes?: readonly string[] | undefined;
   /** True for a bundled recording, which keeps all its values. */
   readonly isSample?: boolean | undefined;
   /** Absent for a recording. */

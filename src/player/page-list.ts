@@ -16,6 +16,7 @@ import { remedyOf } from './run/remedy';
 import { predictionQuestions, runPage } from './run/run-page';
 import type { RunPage, RunPageOptions } from './run/run-page';
 import { executionsToShow, firstExecution, pageExecutionOf } from './run/executions';
+import { notesOnShownLanes } from './run/hidden-lanes';
 import { shownWhatIfAbout } from './workspace/original-name';
 import { diagramOriginOf } from '../trace/authored-diagram';
 
@@ -107,7 +108,9 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     },
     async addRun(run, address, options = {}, heading) {
       // A link to one event shows only the execution that has it.
-      const [loaded, ...further] = executionsToShow(run, options.start === undefined && options.part === undefined);
+      const [first, ...others] = executionsToShow(run, options.start === undefined && options.part === undefined);
+      const loaded = withHiddenLanesOf(run, first);
+      const further = others.map((other) => withHiddenLanesOf(run, other));
       const { trace, draft } = loaded;
       const name = address === undefined ? trace.header.title : pageNameOf(address, environment);
       // A what-if has another title, and the question of its original does not apply.
@@ -208,6 +211,11 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     }
     furtherExecutions.set(firstId, built);
   }
+}
+
+/** Each diagram of a file omits the lanes that are hidden in the shown one. */
+function withHiddenLanesOf({ hiddenLanes }: LoadedRun, run: LoadedRun): LoadedRun {
+  return { ...run, hiddenLanes, notes: notesOnShownLanes(run.notes, { trace: run.trace, hiddenLanes }) };
 }
 
 /** `id` is the bundled scenario of the page. */

@@ -1,6 +1,5 @@
 /** Decides which diagram each page shows. */
 import type { DiagramView } from '../base/diagram-view';
-import { listText } from '../base/wording/list';
 import type { Deck, Page } from './deck';
 import type { BuiltDeck } from './build-deck';
 
@@ -33,11 +32,4 @@ export function inView(built: BuiltDeck, view: DiagramView | undefined): BuiltDe
       : [];
   const warnings = kept.map(({ title }) => `Page “${title}”: This span trace stays a timeline or a tree.`);
   return { ...built, deck: { ...built.deck, pages, view }, warnings: [...built.warnings, ...warnings] };
-}
-
-/** A page has no hidden lanes, because its steps and findings refer to all of them. */
-export function withHiddenLanes(built: BuiltDeck, lanes: readonly string[] = []): BuiltDeck {
-  if (lanes.length === 0) return built;
-  const disclosure = `The page also shows what you have hidden in the diagram: ${listText(lanes)}. A picture omits hidden lanes.`;
-  return { ...built, disclosures: [...built.disclosures, disclosure], warnings: [disclosure, ...built.warnings] };
 }

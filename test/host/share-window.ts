@@ -38,6 +38,8 @@ let loaded: Promise<Extension> | undefined;
 
 export class Sharer {
   readonly club: Club;
+  /** Whether a save dialog returns the file that it proposes, and not one outside the workspace. */
+  acceptsProposedFile = false;
   private clipboard = '';
   private traces: LiveTraces | undefined;
   private onLivePicture = (): void => {};
@@ -80,7 +82,13 @@ export class Sharer {
       },
     };
     const extension: Extension = {
-      activate: (context, vscode, clock) => real.activate({ ...context, receiver }, { ...vscode, ...api }, clock),
+      activate: (context, vscode, clock) => {
+        const { window } = vscode as { window: { showSaveDialog(options: { defaultUri: Uri }): unknown } };
+        const { showSaveDialog } = window;
+        window.showSaveDialog = (options) =>
+          this.acceptsProposedFile ? Promise.resolve(options.defaultUri) : showSaveDialog(options);
+        return real.activate({ ...context, receiver }, { ...vscode, ...api }, clock);
+      },
     };
     this.club = new Club(extension, { [REVIEW]: '# Review\n', ...files });
     this.window.pickItem = (items) =>

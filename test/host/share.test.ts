@@ -106,21 +106,6 @@ test.each<typeof live>([inFile, live])(
   },
 );
 
-test.each([
-  ['shop.otlp.jsonl', 'postgresql'],
-  ['nodes.log', 'n2'],
-])('a page of %s warns that it shows a hidden lane', async (file, lane) => {
-  const sharer = await Sharer.open({ ...FILES, 'nodes.log': 'n1 sent Ping to n2\nn2 sent Pong to n1\n' });
-  await sharer.openRecording(file);
-  for (const entry of ['present', 'exportPlayer'])
-    for (const hiddenLanes of [[], ['of another run'], [lane]]) {
-      await sharer.showView({ hiddenLanes });
-      await sharer.share(entry);
-      const warned = /hidden in the diagram: (.*?)\./.exec(sharer.window.alerts.splice(0).join())?.[1];
-      expect(warned, entry).toBe(hiddenLanes.includes(lane) ? lane : undefined);
-    }
-});
-
 test('the outputs of a subtree have no other call', async () => {
   const sharer = await Sharer.open(FILES);
   await sharer.openRecording('shop.otlp.jsonl');

@@ -9,12 +9,9 @@ import type { BuiltDeck, DeckInput } from '../../player/build-deck';
 import { playerHtml } from '../../player/html/document';
 import type { PlayerTarget } from '../../player/html/document';
 import type { Publication } from '../../player/publish/publication';
-import { PageError } from '../../player/run/embed-run';
-import { runPage } from '../../player/run/run-page';
-import type { Quotation } from '../../sharing/quotations';
-import { resultOf } from '../slices';
 import { activeFile } from '../active-file';
 import { isScenario } from '../compare/compare-sides';
+import { LIVE_SCHEME } from '../documents/live-scheme';
 import { orphanWarnings } from '../documents/notes-files';
 import { studyKind } from '../documents/study-files';
 import type { Host } from '../host';
@@ -36,14 +33,11 @@ import type { Selection } from './quotation-list';
 import { remarksText } from './remarks';
 import { screenOf, visibleViewOf } from './screen';
 import type { Screen } from './screen';
-import type { SavePurpose } from '../view/views';
 import { previewedFiles } from '../documents/previewed-files';
-import { inView, withHiddenLanes } from '../../player/view-choices';
+import { inView } from '../../player/view-choices';
 
 type SelectedSource = DeckSource & { readonly selection: Selection };
 
-const TO_PRESENT: SavePurpose = { title: 'Save the trace to present it', saveLabel: 'Save and Present' };
-const TO_EXPORT: SavePurpose = { title: 'Save the trace to export it', saveLabel: 'Save and Export' };
 const OPEN = 'Open';
 const ADD_DIAGRAMS = 'Add Diagrams';
 const SKIPPED_DIAGRAMS = 'Faultline added no diagrams to the chapters that have inserted pictures.';
@@ -56,36 +50,17 @@ export async function present(
   askForNote: AskForNote,
 ): Promise<boolean> {
   const input = await inputOf(host, argument, selected);
-  const source = input && (await sourceOf(host, withCursor(input), TO_PRESENT, createSelection('Present')));
+  const source = input && (await sourceOf(host, withCursor(input), createSelection('Present')));
   return source !== undefined && openPlayer(host, source, askForNote);
 }
 
-/** A received trace is saved first, because its notes need a file. Resolves to undefined if the user cancels. */
-async function sourceOf(
-  host: Host,
-  input: DeckInput,
-  purpose: SavePurpose,
-  selection: Selection,
-): Promise<SelectedSource | undefined> {
+/** Resolves to undefined if the input is the live diagram, and that is still empty. */
+async function sourceOf(host: Host, input: DeckInput, selection: Selection): Promise<SelectedSource | undefined> {
   const view = visibleViewOf(host.views, 'files' in input ? input.files : []);
-  const screen = await screenOf(view);
-  if (view?.saveAsFile === undefined) return { input, screen, selection };
-  // The list comes first, so that cancelling it writes no file.
-  if (screen !== undefined) selection.offer(await pageQuotations(screen));
-  if (!(await selection.ask())) return undefined;
-  const uri = await view.saveAsFile(purpose);
-  return uri && { input: { files: [uri.toString()] }, screen: screen && { ...screen, uri }, selection };
-}
-
-async function pageQuotations({ run: { trace }, spanView }: Screen): Promise<readonly Quotation[]> {
-  try {
-    const page = await resultOf(runPage({ trace, notes: [], spanView }, { name: '', hasWhatIfs: false }));
-    return page?.quotations ?? [];
-  } catch (error) {
-    // The deck reports why the page cannot be built.
-    if (error instanceof PageError) return [];
-    throw error;
-  }
+  if (view?.uri.scheme !== LIVE_SCHEME || view.feed.run !== undefined)
+    return { input, screen: await screenOf(view), selection };
+  void window.showInformationMessage('No trace has arrived yet.');
+  return undefined;
 }
 
 function createPlayerPanel(title: string): WebviewPanel {
@@ -150,7 +125,7 @@ export async function exportPlayer(host: Host, argument: unknown, selected: unkn
   const { target } = (argument ?? {}) as { readonly target?: unknown };
   const input = target instanceof Uri ? whole : await withChosenChapter(whole);
   const selection = createSelection(target instanceof Uri ? undefined : 'Export as Web Page');
-  const source = input && (await sourceOf(host, input, TO_EXPORT, selection));
+  const source = input && (await sourceOf(host, input, selection));
   if (source === undefined) return false;
   const file = target instanceof Uri ? target : await chooseTarget(host, source.input);
   return file !== undefined && writePlayer(host, source, await publicationOf(host, source.input), file);
@@ -246,7 +221,7 @@ async function build(
           progress.report({ message }),
         );
         const deck = await buildDeck({ skipsIllustratedChapters: true, ...source.input }, environment);
-        const built = withHiddenLanes(inView(deck, shownViewOf(source.screen)), source.screen?.hiddenLanes);
+        const built = inView(deck, shownViewOf(source.screen));
         source.selection.offer(built.quotations);
         if (built.errors.length < built.deck.pages.length)
           return { ...built, html: await playerHtml(built.deck, environment, target) };

@@ -179,6 +179,7 @@ async function loadRun(
       missing,
       problems,
       spanView: own?.spanView,
+      hiddenLanes: own?.hiddenLanes,
       includesDiagram: selection?.includesDiagram,
       isSample: isBundled(uri),
     };

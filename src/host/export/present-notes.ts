@@ -10,6 +10,7 @@ import type { LoadedRun } from '../../player/environment';
 import { sharedNotes } from '../../notes/user/shared-notes';
 import { playerNotes } from '../../player/html/note-html';
 import type { Publication } from '../../player/publish/publication';
+import { notesOnShownLanes } from '../../player/run/hidden-lanes';
 import type { Host } from '../host';
 import { LIVE_SCHEME } from '../documents/live-scheme';
 import { isMermaidPreview } from './mermaid-preview';
@@ -56,7 +57,7 @@ export function takeNotes(
     for (const [page, uri] of annotated) {
       const run = runs.get(page)!;
       const own = withoutOtherParts(await publishedNotes(await openPublication(), uri, run), run.trace);
-      const published = sharedNotes(own, run.trace);
+      const published = sharedNotes(notesOnShownLanes(own, run), run.trace);
       const earlier = earlierNotes.get(page);
       const added = published.filter((note) => note.isInNotesFile === true && !earlier?.has(keyOf(note)));
       const remarks = deck.pages.find(({ id }) => id === page)?.run?.notes ?? [];

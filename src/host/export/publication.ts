@@ -11,6 +11,7 @@ import { notesFilesOfAll } from '../documents/notes-files';
 import { addressOfUri, notesIndex } from '../documents/notes-index';
 import { folderKeyOf, publishHost } from '../documents/ignored-files';
 import { loadExtendedFiles } from '../documents/extended-files';
+import { LIVE_SCHEME } from '../documents/live-scheme';
 import { isPrivateFile } from '../documents/private-notes';
 import { isFolder, latestTextOf } from '../files';
 import type { Host } from '../host';
@@ -31,8 +32,8 @@ export async function openPublication(host: Host, uris: readonly Uri[]): Promise
       continue;
     }
     named.push(await keyOf(uri));
-    const isOutside = uri.path.startsWith('/') && workspace.getWorkspaceFolder(uri) === undefined;
-    if (isOutside) folders.push(Uri.joinPath(uri, '..'));
+    const hasFolder = uri.path.startsWith('/') && uri.scheme !== LIVE_SCHEME;
+    if (hasFolder && workspace.getWorkspaceFolder(uri) === undefined) folders.push(Uri.joinPath(uri, '..'));
   }
   return createPublication(publishHost(host), { named, workspace: folders.map(folderKeyOf) });
 }

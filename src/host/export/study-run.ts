@@ -19,6 +19,7 @@ import { explainedOf } from '../../trace/span-report/explained';
 import { focusOn, isEventInFocus } from '../../trace/span-report/focus';
 import { titleOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
+import { hiddenLaneIds, isOnHiddenLane, notesOnShownLanes, withoutHiddenLanes } from '../../player/run/hidden-lanes';
 import { isBundled } from '../bundled-files';
 import { openSide } from '../compare/compare-sides';
 import { latestTextOf, nameOf } from '../files';
@@ -63,11 +64,13 @@ export async function studyRun(
   const run = screen?.run ?? (await readRun(host, uri));
   if (run === undefined || run.trace.length === 0) return undefined;
   const gallery = await host.gallery();
-  const trace = sharedCopy(run.trace, quotedIn(uri, selection.quoted));
+  const recording = { trace: run.trace, hiddenLanes: screen?.hiddenLanes };
+  const trace = withoutHiddenLanes(sharedCopy(run.trace, quotedIn(uri, selection.quoted)), recording);
   const focusSpan = screen?.spanView?.focusSpan;
-  const isShown = focusTest(trace, focusSpan);
+  const isInFocus = focusTest(trace, focusSpan);
+  const isShown = (event: number): boolean => isInFocus(event) && (event < 0 || !isOnHiddenLane(trace, event));
   const published = withoutOtherParts(await publishedNotes(publication, uri, run), run.trace);
-  const pinned = sharedNotes(published, trace).filter(({ event }) => isShown(event));
+  const pinned = sharedNotes(notesOnShownLanes(published, recording), trace).filter(({ event }) => isShown(event));
   publication.include(
     await keyOf(uri),
     run.notes.flatMap(({ author }) => author ?? []),
@@ -92,7 +95,12 @@ export async function studyRun(
     const view = screen?.isSequence === true ? 'sequence' : undefined;
     const look = { view, focusSpan, theme: 'light', untitled: true, figures: {}, pagePx: PAGE_PX } as const;
     const svg = await joinChunks(
-      writeSvg(trace, { ...part, ...look, ...(picture.step >= 0 && { step: picture.step }) }),
+      writeSvg(trace, {
+        ...part,
+        ...look,
+        hiddenLanes: hiddenLaneIds(trace),
+        ...(picture.step >= 0 && { step: picture.step }),
+      }),
       token,
     );
     if (svg === undefined) return undefined;

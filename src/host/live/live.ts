@@ -207,7 +207,6 @@ export function registerLive(host: Host, context: ExtensionContext, load: () => 
         },
       });
       view.saveAndAddNote = async (event) => (await import('./annotate-received')).annotateReceived(host, feed, event);
-      view.saveAsFile = async (purpose) => (await import('./annotate-received')).saveShownTrace(host, feed, purpose);
     },
   };
 

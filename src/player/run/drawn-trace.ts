@@ -7,6 +7,7 @@ import { hasPayloads, isRecording } from '../../trace/origin';
 import { KIND, kindOf, traceOf } from '../../trace/trace';
 import type { EventDetail, EventDetails, PlainObject, Trace } from '../../trace/trace';
 import type { Run } from '../deck';
+import { isOnHiddenLane } from './hidden-lanes';
 
 type Fields = { readonly [field: string]: unknown };
 
@@ -49,10 +50,12 @@ function omittedTexts(fields: Fields): Fields {
 }
 
 /** Returns 1 for each event of a step or a fold, and for the other end of its message or its work. */
-function drawnEvents({ length, kind, partner }: Trace, { events, folds }: Pick<Run, 'events' | 'folds'>): Uint8Array {
+function drawnEvents(trace: Trace, { events, folds }: Pick<Run, 'events' | 'folds'>): Uint8Array {
+  const { length, kind, partner } = trace;
   const isDrawn = new Uint8Array(length);
   for (const { from, to } of folds)
-    for (let event = from; event < to; event++) if (kind[event] !== KIND.note) isDrawn[event] = 1;
+    for (let event = from; event < to; event++)
+      if (kind[event] !== KIND.note && !isOnHiddenLane(trace, event)) isDrawn[event] = 1;
   for (const event of events) isDrawn[event] = 1;
   for (let event = 0; event < length; event++) {
     const other = partner[event]!;

@@ -99,8 +99,13 @@ export function openRun(run: Run, widthPx: number, layout: StepsLayout = {}): Op
   };
 }
 
-export function partOf({ events, folds, everything }: Run): Pick<Run, 'events' | 'folds'> & StepsLayout {
-  return { events, folds, laneOwners: everything === true ? [] : undefined };
+export function partOf({
+  events,
+  folds,
+  everything,
+  hiddenLanes = [],
+}: Run): Pick<Run, 'events' | 'folds'> & StepsLayout {
+  return { events, folds, hiddenLanes, laneOwners: everything === true ? [] : undefined };
 }
 
 function traceOf({ jsonl, authored, decisive, recoveries, panels, order }: Run): Trace {

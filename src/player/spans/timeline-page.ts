@@ -24,6 +24,7 @@ import type { PictureKind } from '../../notes/user/inserted-picture';
 import type { LoadedRun } from '../environment';
 import { paragraphHtml, reportHtml } from '../html/html';
 import { noteNumberHtml } from '../html/note-html';
+import { hiddenLaneIds, hiddenLanesOmission } from '../run/hidden-lanes';
 import { currentStepSvg } from './span-pictures';
 import type { SpanPictures, Topic } from './span-pictures';
 import { togetherPictures } from './together-pictures';
@@ -59,6 +60,7 @@ export function* timelinePage(
     title: title!,
     html: numbered.map(({ html }) => html).join('') + reportHtml(report) + paragraphHtml(legend),
     omissions: [
+      ...hiddenLanesOmission(trace),
       ...pictures.omissions,
       findings > MAX_FINDING_STEPS ? `Only the first ${MAX_FINDING_STEPS} of ${findings} findings have a step.` : '',
     ].filter((each) => each !== ''),
@@ -87,7 +89,7 @@ function* timelinePictures(
   badges: ReadonlyMap<number, string>,
 ): Generator<void, SpanPictures> {
   const { explanation } = timeline;
-  const window = staticWindow(trace, timeline, {}, PAGE_PX);
+  const window = staticWindow(trace, timeline, { hiddenLanes: hiddenLaneIds(trace) }, PAGE_PX);
   const { lanes, widthPx, heightPx } = window;
   const steps: TimelineStep[] = [];
   let omissions: string[] = [];
@@ -111,11 +113,11 @@ function* timelinePictures(
     });
     yield;
   }
-  const hiddenLanes = lanes.boxes.length - MAX_SVG_NODES;
+  const excessLanes = lanes.boxes.length - MAX_SVG_NODES;
   return {
     omissions: [
       ...omissions.map((text) => (text.endsWith('.') ? text : `${text}.`)),
-      hiddenLanes > 0 ? `Not drawn: ${countText(hiddenLanes, 'lane')}.` : '',
+      excessLanes > 0 ? `Not drawn: ${countText(excessLanes, 'lane')}.` : '',
     ],
     timeline: { widthPx, heightPx, steps },
   };

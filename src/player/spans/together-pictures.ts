@@ -10,6 +10,7 @@ import type { Together } from '../../trace/span-report/together';
 import { storyEvents } from '../../trace/story/story';
 import type { Trace } from '../../trace/trace';
 import type { Note, TimelineStep } from '../deck';
+import { hiddenLaneIds } from '../run/hidden-lanes';
 import { currentStepSvg } from './span-pictures';
 import type { SpanPictures, Topic } from './span-pictures';
 
@@ -28,6 +29,7 @@ export function* togetherPictures(
       trace,
       marks.map(({ event }) => event),
     ),
+    hiddenLanes: hiddenLaneIds(trace),
     notes: marks,
     pagePx,
   });

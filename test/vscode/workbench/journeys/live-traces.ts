@@ -67,14 +67,14 @@ async function annotateFirstTrace(workbench: Workbench): Promise<void> {
   await live.locator('.finding', { hasText: 'done twice' }).first().waitFor();
   await workbench.screenshot('live-first');
   await live.locator('.view:visible').press('a');
-  await acceptSaveDialog(workbench.page, /request\.otlp\.jsonl$/);
+  await acceptSaveDialog(workbench.page, /private\/request\.otlp\.jsonl$/);
   const saved = await workbench.webview('fl-note-editor');
   const text = saved.getByRole('textbox', { name: 'Text of the note, in Markdown' });
   await text.fill('The retry charged again.');
   await workbench.screenshot('live-form');
   await text.press('ControlOrMeta+Enter');
   await text.waitFor({ state: 'hidden' });
-  await expect.poll(() => workbench.readFile('request.otlp.notes.md')).toContain('The retry charged again.');
+  await expect.poll(() => workbench.readFile('private/request.otlp.notes.md')).toContain('The retry charged again.');
   await workbench.execute('workbench.action.closeActiveEditor');
 }
 

@@ -13,7 +13,6 @@ interface SharedDiagram {
   /** A selector that matches once the diagram has its run. */
   readonly drawn: string;
   readonly entries: readonly Entry[];
-  readonly isLive?: boolean;
   /** A recorded text, which each entry must list. */
   readonly quotation?: string;
 }
@@ -62,7 +61,6 @@ export const SHARED_DIAGRAMS: Readonly<Record<string, SharedDiagram>> = {
     },
     drawn: 'body:has(.banner.executions) .explanation-view',
     entries: [...PICTURES, 'Copy as Markdown', 'Insert into Document', ...PLAYER],
-    isLive: true,
   },
   logs: {
     async open(workbench) {
@@ -106,7 +104,7 @@ const RESULTS = {
 
 export async function shareEach(
   workbench: Workbench,
-  { open, drawn, entries, isLive, quotation }: SharedDiagram,
+  { open, drawn, entries, quotation }: SharedDiagram,
 ): Promise<void> {
   const { page } = workbench;
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -121,7 +119,6 @@ export async function shareEach(
     const labels = page.locator('.quick-input-list .label-name:visible');
     await expect.poll(() => labels.allInnerTexts()).toEqual(entries);
     await labels.filter({ hasText: entry }).click();
-    if (isLive === true && PLAYER.some((each) => each === entry)) await acceptSaveDialog(page, /\.otlp\.jsonl$/);
     if (quotation !== undefined) await selectQuotation(workbench, quotation);
     await RESULTS[entry](workbench);
     await finished;
