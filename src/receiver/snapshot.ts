@@ -60,8 +60,8 @@ function mappedSnapshot(
 
 function sharedWordingsOf(trace: Trace): SharedWordings | undefined {
   if (explainedOf(trace)?.explanation.together === undefined) return undefined;
-  const wording = (quoted?: 'all'): Together => sharedExplanationOf(sharedCopy(trace, quoted))!.together!;
-  return { unquoted: wording(), quoted: wording('all') };
+  const wording = (quoted?: 'texts'): Together => sharedExplanationOf(sharedCopy(trace, quoted))!.together!;
+  return { unquoted: wording(), quoted: wording('texts') };
 }
 
 type Columns = Omit<LiveSnapshot, 'notes' | 'holes' | 'recordedHoles' | 'explained'>;

@@ -1,4 +1,4 @@
-/** The free texts of a recording, which a shared copy omits unless their author selects them. */
+/** The free texts and the whole names of a recording, which a shared copy omits unless their author selects them. */
 import { createDigest } from '../base/hash';
 import { truncateText } from '../base/wording/text';
 
@@ -7,13 +7,16 @@ export interface Quotation {
   readonly key: string;
   /** The text that the copy has if the quotation is selected. */
   readonly text: string;
-  readonly kind: 'error' | 'log' | 'statement';
-  /** What the copy has otherwise, such as `TypeError (text 1)`. */
+  readonly kind: 'error' | 'log' | 'statement' | 'name';
+  /** What the copy has otherwise, such as `TypeError (text 1)` or `GET /users/…`. */
   readonly placeholder: string;
 }
 
-/** The keys of the selected quotations, or all of them. A bundled sample also keeps its other values. */
-export type Quoted = ReadonlySet<string> | 'all' | 'sample';
+/**
+ * The keys of the selected quotations, or all names, or all the other texts, or both. A bundled sample also keeps its
+ * other values.
+ */
+export type Quoted = ReadonlySet<string> | 'names' | 'texts' | 'all' | 'sample';
 
 export interface Quoter {
   /**
@@ -21,8 +24,8 @@ export interface Quoter {
    * number of the text. It is called once for each text.
    */
   quote(text: string, kind: Quotation['kind'], publicPart?: () => string): string;
-  /** Like `quote`, for a statement, whose placeholder is its shortened name. */
-  quoteAs(text: string, placeholder: string): string;
+  /** Like `quote`, for a statement or a name. Its placeholder is its shortened form. */
+  quoteAs(text: string, kind: 'statement' | 'name', placeholder: string): string;
   /** Returns how often `quote` has returned a placeholder so far. */
   omittedCount(): number;
   /** Returns the quotations that `visit` passes, in order. */
@@ -40,6 +43,11 @@ function quotationKey(text: string): string {
   return digest.hex().slice(0, KEY_DIGITS);
 }
 
+export function isQuoted(quoted: Quoted | undefined, { text, kind }: Pick<Quotation, 'text' | 'kind'>): boolean {
+  if (typeof quoted !== 'string') return quoted !== undefined && quoted.size > 0 && quoted.has(quotationKey(text));
+  return quoted !== (kind === 'name' ? 'texts' : 'names');
+}
+
 /** Numbers the texts in the order of their first use, so that different texts stay different. */
 export function createQuoter(quoted: Exclude<Quoted, 'sample'>): Quoter {
   const placeholders = new Map<string, string>();
@@ -47,7 +55,7 @@ export function createQuoter(quoted: Exclude<Quoted, 'sample'>): Quoter {
   let collected: Map<string, Omit<Quotation, 'key'>> | undefined;
   const choose = (text: string, kind: Quotation['kind'], placeholder: string): string => {
     if (collected?.has(text) === false) collected.set(text, { text, kind, placeholder });
-    return quoted === 'all' || (quoted.size > 0 && quoted.has(quotationKey(text))) ? text : placeholder;
+    return isQuoted(quoted, { text, kind }) ? text : placeholder;
   };
   return {
     quote(fullText, kind, publicPart) {
@@ -61,7 +69,7 @@ export function createQuoter(quoted: Exclude<Quoted, 'sample'>): Quoter {
       return shared;
     },
     omittedCount: () => omittedCount,
-    quoteAs: (text, placeholder) => choose(truncateText(text, MAX_QUOTATION_CHARS), 'statement', placeholder),
+    quoteAs: (text, kind, placeholder) => choose(truncateText(text, MAX_QUOTATION_CHARS), kind, placeholder),
     collect(visit) {
       const found = (collected = new Map<string, Omit<Quotation, 'key'>>());
       visit();

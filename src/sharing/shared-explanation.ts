@@ -21,6 +21,7 @@ import { errorLine } from '../trace/span-report/text';
 import type { Quoter } from './quotations';
 import { sharedError } from './shared-errors';
 import type { SharedHoles } from './shared-holes';
+import { peerNameForms } from './shared-lanes';
 import type { SharedNames } from './shared-names';
 
 export interface SharedSpans {
@@ -39,6 +40,8 @@ interface Context {
 }
 
 const OTHER_OPERATION = 'other operation';
+/** The fields of findings, rows and attempts that can name a queue or a database. */
+const PARTIES: ReadonlySet<string> = new Set(['caller', 'callee', 'transitTo', 'peer']);
 
 export function sharedSpansOf(
   explained: Explained,
@@ -66,6 +69,7 @@ export function sharedSpansOf(
     services: original.services,
     missingSpans: original.missingSpans,
     ...(original.holes && { holes: sharedHoles(original.holes) }),
+    ...(original.limits && { limits: original.limits }),
     ...(original.isLive && { isLive: true }),
     spans: names.table,
     spanOfEvent: original.spanOfEvent,
@@ -93,6 +97,7 @@ export function sharedSpansOf(
       for (const finding of focused.findings) sharedFinding(finding, context);
       for (const [span, n] of original.errorOfSpan.entries()) if (n >= 0 && isInFocus(focused, span)) errorLineOf(span);
       if (focused.findings.includes(original.findings[0]!)) names.quoteStatement();
+      names.visit([...original.spans.name.keys()].filter((span) => isInFocus(focused, span)));
     },
   };
 
@@ -125,7 +130,13 @@ function firstSpanOfEachError({ errorOfSpan }: Explanation): Map<number, number>
 }
 
 function withName<T extends Named>(operation: T, names: SharedNames, fallback = OTHER_OPERATION): T {
-  return { ...operation, ...(names.named(operation) ?? { name: fallback, label: undefined, within: undefined }) };
+  const named = names.named(operation) ?? { name: fallback, label: undefined, within: undefined };
+  return { ...withParties(operation, names.party), ...named };
+}
+
+function withParties<T extends object>(item: T, nameOf: (party: string) => string): T {
+  const parties = Object.entries(item).filter(([field, value]) => PARTIES.has(field) && typeof value === 'string');
+  return { ...item, ...Object.fromEntries(parties.map(([field, party]) => [field, nameOf(party as string)])) };
 }
 
 function sharedSummary(summary: TraceSummary, names: SharedNames): TraceSummary {
@@ -142,15 +153,18 @@ function sharedRow<Row extends TimeRow>(row: Row, context: Context): Row {
 /** An operation that only the other traces have belongs to other requests, so it has no name. */
 function sharedComparison(comparison: TimeComparison, names: SharedNames): TimeComparison {
   const { other, medianOf, time, calls, findings } = comparison;
+  // Only the other traces may call a peer, which is then not in the list of names.
+  const known = new Set([...names.table.texts, ...names.table.laneNames]);
   let unnamedCount = 0;
   return {
     other: sharedSummary(other, names),
     ...(medianOf !== undefined && { medianOf }),
     calls,
     findings: findings.map(({ change, kind }) => ({ change, kind })),
-    time: time.map((row) =>
-      withName(row, names, names.named(row) === undefined ? `${OTHER_OPERATION} ${++unnamedCount}` : ''),
-    ),
+    time: time.map((row) => {
+      const shared = withName(row, names, names.named(row) === undefined ? `${OTHER_OPERATION} ${++unnamedCount}` : '');
+      return withParties(shared, (party) => (known.has(party) ? party : party && peerNameForms(party).short));
+    }),
   };
 }
 
@@ -171,7 +185,7 @@ function sharedFinding(original: Finding, context: Context): Finding {
     case 'duplicate':
       return { ...finding, messageId: undefined, write: finding.write && write(finding.write) };
     case 'write': {
-      const { request } = finding;
+      const request = finding.request && withParties(finding.request, names.party);
       return {
         ...finding,
         names: finding.names.map((each) => withName(each, names)),
@@ -209,7 +223,10 @@ function sharedRetry(finding: RetryFinding, context: Context): RetryFinding {
   return {
     ...finding,
     error: context.error(finding.error, spans[0]),
-    attempts: finding.attempts.map((attempt, n) => ({ ...attempt, error: context.error(attempt.error, spans[n]) })),
+    attempts: finding.attempts.map((attempt, n) => ({
+      ...withParties(attempt, context.names.party),
+      error: context.error(attempt.error, spans[n]),
+    })),
     delivery: delivery && { ...delivery, messageId: undefined },
     single: single && { ...single, write: sharedWrite(single.write, context) },
     nested: finding.nested.map((inner) => withName(inner, context.names)),
@@ -220,7 +237,7 @@ function sharedRetry(finding: RetryFinding, context: Context): RetryFinding {
 function sharedWrite<W extends Write>(write: W, { original: { spans }, names }: Context): W {
   const span = write.spans[0]!;
   const peer = spans.texts[spans.callee[span]!];
-  const prefix = write.name === `${peer} ${operationName(spans, span).name}` ? `${peer} ` : '';
+  const prefix = write.name === `${peer} ${operationName(spans, span).name}` ? `${names.party(peer!)} ` : '';
   const { name, label } = operationName(names.table, span);
   return { ...write, name: prefix + name, label: label && prefix + label };
 }

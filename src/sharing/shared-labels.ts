@@ -1,17 +1,25 @@
 /** The labels of the events of spans, HAR files and packets in a shared copy. */
-import { isOwnStatement, shortSpanName } from '../span-analysis/shortened-names';
+import { isOwnStatement, spanNameForms } from '../span-analysis/operation-names';
+import type { NameForms } from '../span-analysis/operation-names';
 import type { IsRoute } from '../span-analysis/shortened-names';
 import { recordedFacts } from '../spans/facts/recorded-facts';
+import { sourceFormat } from '../trace/origin';
 import { spanAtEvent } from '../trace/span-report/event-span';
 import type { Explained } from '../trace/span-report/explained';
 import { KIND, labelOf } from '../trace/trace';
-import type { PlainObject, Trace } from '../trace/trace';
-import { distinctNames } from './shared-names';
+import type { Trace } from '../trace/trace';
+import { distinctNames } from './distinct-names';
+import type { NameList } from './distinct-names';
+import { savedAttributesAt } from './saved-attributes';
 import type { SharedNames } from './shared-names';
-import { sourceFormat } from '../trace/origin';
+
+/** Returns the shared label with this index, and passes its whole name to the quoter. */
+export type SharedLabels = (label: number) => string;
 
 /** Each label of a HAR file that has a path is a request. */
 export const HTTP_CALL = recordedFacts({ attributes: { 'http.request.method': 'GET' } });
+/** The label of a response, such as `503`, `40P01` or `ORA-00060`. */
+const STATUS_CODE = /^(?:\d{3,5}|\d\d[A-Z][\dA-Z]{2}|[A-Z]{1,3}-?\d{3,5})$/;
 
 /** Returns the first event that has each label. */
 export function firstEventsOf({ length, label, labels }: Trace): Int32Array {
@@ -20,41 +28,65 @@ export function firstEventsOf({ length, label, labels }: Trace): Int32Array {
   return first;
 }
 
-/** An event that is named after the operation of its span has the shared name of that operation. */
-export function analyzedLabels(trace: Trace, { explanation, detail }: Explained, names: SharedNames): string[] {
+/** An event that is named after the operation of its span, or after its queue, has the shared name of that. */
+export function analyzedLabels(
+  trace: Trace,
+  { explanation, detail }: Explained,
+  names: SharedNames,
+  list: NameList,
+): SharedLabels {
   const { spans } = explanation;
   const ids = new Map(Array.from(new Set(spans.name), (id) => [spans.texts[id]!, id]));
   const first = firstEventsOf(trace);
-  return trace.labels.map((label, n) => {
-    const span = first[n]! < 0 ? -1 : spanAtEvent(trace, explanation, first[n]!);
-    if (span < 0) return first[n]! < 0 ? '' : shortSpanName(label, {}, names.isRoute);
+  const labels = trace.labels.map((label, n): string | NameForms => {
+    if (first[n]! < 0) return '';
+    const span = spanAtEvent(trace, explanation, first[n]!);
     const id = label === spans.texts[spans.name[span]!] ? spans.name[span] : ids.get(label);
     if (id !== undefined) return names.table.texts[id]!;
-    const facts = recordedFacts(detail(span));
-    const isStatement = isOwnStatement(label, facts);
-    return isStatement ? names.table.texts[spans.name[span]!]! : shortSpanName(label, facts, names.isRoute);
+    if (names.party(label) !== label) return names.party(label);
+    if (STATUS_CODE.test(label)) return label;
+    const facts = span < 0 ? {} : recordedFacts(detail(span));
+    if (isOwnStatement(label, facts)) return names.table.texts[spans.name[span]!]!;
+    return spanNameForms(label, facts, names.isRoute);
+  });
+  return listed(labels, list);
+}
+
+/** For a trace without an analysis, such as a saved one. */
+export function savedLabels(trace: Trace, list: NameList): SharedLabels {
+  const routes = new Set<string | undefined>();
+  for (let event = 0; event < trace.length; event++)
+    if (trace.kind[event] === KIND.begin)
+      routes.add(recordedFacts({ attributes: savedAttributesAt(trace, event) }).http?.route);
+  const isRoute: IsRoute = (path) => routes.has(path);
+  const labels = Array.from(firstEventsOf(trace), (event): string | NameForms => {
+    if (event < 0) return '';
+    const label = labelOf(trace, event);
+    if (STATUS_CODE.test(label)) return label;
+    const facts =
+      sourceFormat(trace.header) === 'har' ? HTTP_CALL : recordedFacts({ attributes: savedAttributesAt(trace, event) });
+    routes.add(facts.http?.route);
+    return spanNameForms(label, facts, isRoute);
+  });
+  return listed(numberedStatements(trace.labels, labels), list);
+}
+
+/** Different statements can have the same verb, tables and key. */
+function numberedStatements(recorded: readonly string[], labels: (string | NameForms)[]): (string | NameForms)[] {
+  const wholes = distinctNames(
+    new Map(labels.flatMap((label, n) => (typeof label === 'string' ? [] : [[recorded[n]!, label.whole]]))),
+  );
+  return labels.map((label, n) => {
+    if (typeof label === 'string') return label;
+    const whole = wholes.get(recorded[n]!)!;
+    return { whole, short: label.whole === label.short ? whole : label.short };
   });
 }
 
-/** For a trace without an analysis, such as a saved one. The attributes of its spans are in the bodies of its events. */
-export function savedLabels(trace: Trace): string[] {
-  const bodyOf = (event: number): PlainObject | undefined => (trace.detail(event) as { body?: PlainObject }).body;
-  const routes = new Set<string | undefined>();
-  for (let event = 0; event < trace.length; event++)
-    if (trace.kind[event] === KIND.begin) routes.add(recordedFacts({ attributes: bodyOf(event) ?? {} }).http?.route);
-  const isRoute: IsRoute = (path) => routes.has(path);
-  const shortened = new Map<string, string>();
-  for (const event of firstEventsOf(trace)) {
-    if (event < 0) continue;
-    // The attributes of a span with a bar are in the event that causes its request.
-    const cause = trace.cause[event]!;
-    const isFromBar = trace.kind[event] === KIND.send && trace.kind[cause] === KIND.begin;
-    const own = bodyOf(event) ?? {};
-    const recorded = isFromBar && Object.keys(own).length === 0 ? (bodyOf(cause) ?? {}) : own;
-    const facts = sourceFormat(trace.header) === 'har' ? HTTP_CALL : recordedFacts({ attributes: recorded });
-    routes.add(facts.http?.route);
-    shortened.set(labelOf(trace, event), shortSpanName(labelOf(trace, event), facts, isRoute));
-  }
-  const distinct = distinctNames(shortened);
-  return trace.labels.map((label) => distinct.get(label) ?? '');
+function listed(labels: readonly (string | NameForms)[], list: NameList): SharedLabels {
+  list.add(labels.filter((label) => typeof label !== 'string'));
+  return (n) => {
+    const label = labels[n]!;
+    return typeof label === 'string' ? label : list.shared(label);
+  };
 }

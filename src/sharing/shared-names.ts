@@ -1,6 +1,6 @@
 /** The names of the operations of a span trace in a shared copy. Names that differ stay different. */
-import { addTo } from '../base/structures/collections';
-import { shortSpanName, shortStatement } from '../span-analysis/shortened-names';
+import { spanNameForms, statementNameForms } from '../span-analysis/operation-names';
+import type { NameForms } from '../span-analysis/operation-names';
 import type { IsRoute } from '../span-analysis/shortened-names';
 import { operationAt, recordedFacts } from '../spans/facts/recorded-facts';
 import type { OperationFacts } from '../spans/facts/recorded-facts';
@@ -8,14 +8,22 @@ import type { Explained } from '../trace/span-report/explained';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/span-report/explanation';
 import type { Named, SpanTable } from '../trace/span-report/explanation';
 import { firstFindingSpan } from '../trace/span-report/named-spans';
-import { INSIDE } from '../trace/span-report/operation';
+import { INSIDE, generalLabel } from '../trace/span-report/operation';
+import { distinctNames } from './distinct-names';
 import type { Quoter } from './quotations';
+import type { SharedLanes } from './shared-lanes';
 
 export interface SharedNames {
   readonly table: SpanTable;
   readonly isRoute: IsRoute;
+  /** The names that the operations have if none is restored. */
+  readonly shortNames: readonly string[];
   /** Returns undefined if no span of the trace has the name. */
   named(operation: Named): Named | undefined;
+  /** Takes the name of a lane, a service or a callee of the trace. */
+  party(name: string): string;
+  /** Passes the names of these spans to the quoter. */
+  visit(spans: readonly number[]): void;
   /** Passes the statement of the first finding to the quoter. Returns it if it is selected. */
   quoteStatement(): string | undefined;
   /** The shortened name of that statement. */
@@ -29,12 +37,16 @@ interface Name {
 
 interface Operation {
   readonly own: Name;
+  /** The name that the author can restore. Undefined if the copy has it anyway. */
+  readonly whole: string | undefined;
+  /** Returns the name and the label for the whole name or its short form. */
+  named(text: string): Name;
   shared: Name;
 }
 
 const LOCKING_READ = ' (locking read)';
 
-export function sharedNamesOf(explained: Explained, quoter: Quoter): SharedNames {
+export function sharedNamesOf(explained: Explained, lanes: SharedLanes, quoter: Quoter): SharedNames {
   const { spans } = explained.explanation;
   const examples = new Map(Array.from(exampleSpans(spans), ([id, span]) => [id, operationAt(explained, span)]));
   const routes = new Set(Array.from(examples.values(), ({ http }) => http?.route));
@@ -45,13 +57,16 @@ export function sharedNamesOf(explained: Explained, quoter: Quoter): SharedNames
     if (!operations.has(keyOf(own))) operations.set(keyOf(own), operationOf(own, facts, isRoute));
   }
   numberEqualNames([...operations.values()]);
+  const shortNames = Array.from(operations.values(), ({ shared }) => shownOf(shared));
+  const quoteName = restoreNames([...operations.values()], quoter);
+  const operationWith = (id: number): Operation | undefined => operations.get(keyOf(nameAt(spans, id)));
   const first = firstStatementOf(explained);
-  const quoted = first && operations.get(keyOf(nameAt(spans, spans.name[first.span]!)))!;
+  const quoted = first && operationWith(spans.name[first.span]!)!;
   const placeholder = quoted && shownOf(quoted.shared);
   const quoteStatement = (): string | undefined => {
     // A statement such as `COMMIT` has nothing to omit.
     if (first === undefined || first.text.toLowerCase() === placeholder!.toLowerCase()) return undefined;
-    const text = quoter.quoteAs(first.text, placeholder!);
+    const text = quoter.quoteAs(first.text, 'statement', placeholder!);
     return text === placeholder ? undefined : text;
   };
   const statement = quoteStatement();
@@ -67,8 +82,13 @@ export function sharedNamesOf(explained: Explained, quoter: Quoter): SharedNames
       .map((part) => shown.get(part) ?? '…')
       .join(INSIDE);
   return {
-    table: tableWith(spans, (id) => operations.get(keyOf(nameAt(spans, id)))?.shared, sharedWithin),
+    table: tableWith(spans, lanes, (id) => operationWith(id)?.shared, sharedWithin),
     isRoute,
+    shortNames,
+    party: lanes.name,
+    visit(visited) {
+      for (const id of new Set(visited.map((span) => spans.name[span]!))) quoteName(operationWith(id)!);
+    },
     quoteStatement,
     statementLabel: placeholder,
     named({ name, label = '', within }) {
@@ -76,22 +96,6 @@ export function sharedNamesOf(explained: Explained, quoter: Quoter): SharedNames
       return shared && { name: shared.name, label: shared.label || undefined, within: within && sharedWithin(within) };
     },
   };
-}
-
-/** Returns the route template of a span. */
-/** Returns the shortened names, with a number after each that several different names would share. */
-export function distinctNames(names: ReadonlyMap<string, string>, word = ''): Map<string, string> {
-  const byShort = new Map<string, string[]>();
-  for (const [name, short] of names) addTo(byShort, short, name);
-  const distinct = new Map<string, string>();
-  for (const [short, equal] of byShort) {
-    // A name that has lost nothing needs no number.
-    const shortened = equal.filter((name) => name !== short);
-    distinct.set(short, short);
-    for (const [n, name] of shortened.entries())
-      distinct.set(name, equal.length > 1 ? `${short} (${word}${n + 1})` : short);
-  }
-  return distinct;
 }
 
 /** Returns a span for each name. A server span is preferred, because a call has the route of its server. */
@@ -118,14 +122,33 @@ function shownOf({ name, label }: Name): string {
 }
 
 function operationOf(own: Name, facts: OperationFacts, isRoute: IsRoute): Operation {
-  if (facts.db?.query === undefined) {
-    const name = shortSpanName(own.name, facts, isRoute);
+  const isStatement = facts.db?.query !== undefined;
+  const formsOf = (name: string): NameForms =>
+    isStatement ? statementNameForms(name, facts) : spanNameForms(name, facts, isRoute);
+  const general = formsOf(own.name);
+  // The label has the path or the key if all calls have the same.
+  const whole = own.label !== '' && generalLabel(own) === undefined ? formsOf(own.label).whole : general.whole;
+  const named = (text: string): Name => {
     // The label of an unchanged name is its RPC method or its tool.
-    return { own, shared: { name, label: name === own.name ? own.label : '' } };
-  }
-  const short = shortStatement(own.name, facts);
-  const name = own.label.endsWith(LOCKING_READ) ? short + LOCKING_READ : short;
-  return { own, shared: { name, label: own.label && name } };
+    if (!isStatement) return text === whole && general.whole === own.name ? own : { name: text, label: '' };
+    const name = own.label.endsWith(LOCKING_READ) ? text + LOCKING_READ : text;
+    return { name, label: own.label && name };
+  };
+  return { own, whole: whole === general.short ? undefined : whole, named, shared: named(general.short) };
+}
+
+/** Gives the selected names back. Returns a function that passes the name of an operation to the quoter. */
+function restoreNames(operations: readonly Operation[], quoter: Quoter): (operation: Operation) => string | undefined {
+  const placeholders = new Map(operations.map((operation) => [operation, shownOf(operation.shared)]));
+  const quote = (operation: Operation): string | undefined => {
+    const placeholder = placeholders.get(operation)!;
+    const text = operation.whole && quoter.quoteAs(operation.whole, 'name', placeholder);
+    return text === placeholder ? undefined : text;
+  };
+  const restored = operations.filter((operation) => quote(operation) !== undefined);
+  for (const operation of restored) operation.shared = operation.named(quote(operation)!);
+  numberEqualNames(restored);
+  return quote;
 }
 
 /** Statements that share a label in the owner's view share it in the copy too. Only their names get numbers. */
@@ -154,17 +177,23 @@ function firstStatementOf({ explanation, detail }: Explained): { span: number; t
   return { span, text: isCommon ? text : spans.texts[id]! };
 }
 
-/** Keeps the texts that are services or peers. A text that no span refers to becomes empty. */
+/** A text that no span refers to becomes empty. */
 function tableWith(
   spans: SpanTable,
+  lanes: SharedLanes,
   sharedName: (id: number) => Name | undefined,
   sharedWithin: (within: string) => string,
 ): SpanTable {
   const parties = new Set([...new Set(spans.service), ...new Set(spans.callee)]);
   const requests = new Set(spans.request);
   const names = spans.texts.map((text, id): Name => {
-    if (parties.has(id)) return { name: text, label: '' };
+    if (parties.has(id)) return { name: lanes.name(text), label: '' };
     return sharedName(id) ?? { name: requests.has(id) ? sharedWithin(text) : '', label: '' };
   });
-  return { ...spans, texts: names.map(({ name }) => name), labels: names.map(({ label }) => label) };
+  return {
+    ...spans,
+    texts: names.map(({ name }) => name),
+    labels: names.map(({ label }) => label),
+    laneNames: spans.laneNames.map(lanes.name),
+  };
 }

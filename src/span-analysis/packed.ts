@@ -1,6 +1,7 @@
 /** An analysis as plain data, for the transfer between threads. Span details are parsed on demand. */
 import type { Explained, SpanDetail } from '../trace/span-report/explained';
 import type { Explanation } from '../trace/span-report/explanation';
+import { spanLabel } from '../trace/span-report/operation';
 import type { Together } from '../trace/span-report/together';
 import { decodeUtf8, encodeUtf8 } from '../base/files/utf8';
 
@@ -42,5 +43,9 @@ function sharedTogether({ unquoted, quoted }: SharedWordings, original: Explanat
     errors[errorOfSpan[span]!]?.message;
   const isQuoted = (span: number): boolean =>
     messageOf(original, span) !== undefined && messageOf(copy, span) === messageOf(original, span);
-  return { ...unquoted, steps: unquoted.steps.map((step, k) => (isQuoted(step.span) ? quoted.steps[k]! : step)) };
+  return {
+    ...unquoted,
+    requests: unquoted.requests.map((request) => ({ ...request, name: spanLabel(copy.spans, request.span) })),
+    steps: unquoted.steps.map((step, k) => (isQuoted(step.span) ? quoted.steps[k]! : step)),
+  };
 }

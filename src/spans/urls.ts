@@ -20,7 +20,3 @@ export function urlPath(url: string): string | undefined {
   if (url.startsWith('/') && !url.includes('?') && !url.includes('#')) return url;
   return URL_PATH.exec(url)![1] || undefined;
 }
-
-export function endsWithEmailAddress(text: string): boolean {
-  return /@(?:[\p{L}\d-]{1,63}\.){1,5}\p{L}{2,20}$/u.test(text);
-}

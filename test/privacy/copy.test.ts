@@ -73,6 +73,30 @@ test.for<[lane: string, tags: Call['tags']]>([
   expect(JSON.stringify(explainedOf(shared)!.explanation)).not.toContain('@');
 });
 
+test('a report has the shortened name of a queue or a database, and keeps the address of a host', () => {
+  const calls: Call['tags'][] = [
+    { ...sql('UPDATE a SET b = 1', 'refused'), 'db.name': 'tenant_48213' },
+    { ...sql('UPDATE a SET b = 1'), 'db.name': 'tenant_48214' },
+    { 'messaging.system': 'kafka', 'messaging.destination.name': 'orders.48213', error: 'refused' },
+    { 'http.method': 'GET', 'http.url': 'http://10.0.0.123:8080/' },
+    { 'peer.service': 'office365' },
+  ];
+  const trace = traceOf([1, 2, 3, 4, 5, 6].map(() => calls.map((tags) => ({ tags }))));
+  const lanes = ['shop', 'mysql tenant_… (1)', 'mysql tenant_… (2)', 'orders.…', '10.0.0.123:8080', 'office365'];
+  expect(sharedCopy(trace).header.nodes.map(({ id }) => id)).toEqual(lanes);
+  expect(JSON.stringify([sharedCopy(trace).header, sharedExplanationOf(sharedCopy(trace))])).not.toMatch(/[_.]4821/);
+  expect(lanes.filter((lane) => !sharedReport(trace).includes(lane))).toEqual([]);
+  expect(sharedReport(trace, 'names')).toContain('mysql tenant_48214');
+});
+
+test('a restored name is that of the owner’s row, and the other names keep their numbers', () => {
+  const trace = traceOf([[get('/users/7'), get('/users/ann'), redis('SET cart:42 ann')].map((tags) => ({ tags }))]);
+  const rows = (report: string): string[] => report.match(/(?<=→ \S+ ).*(?=: )/g)!.sort();
+  expect(rows(sharedReport(trace, 'names'))).toEqual(['GET /users/7', 'GET /users/ann', 'SET cart:42']);
+  const { key } = quotationsOf(trace).find(({ text }) => text === 'GET /users/7')!;
+  expect(rows(sharedReport(trace, new Set([key])))).toEqual(['GET /users/7', 'GET /users/… (2)', 'SET cart:…']);
+});
+
 test('shortened names that would be equal get numbers', () => {
   const report = sharedReport(traceOf([[{ tags: get('/contacts/ann') }, { tags: get('/contacts/bob') }]]));
   expect(report.match(/GET \/contacts[^:]*/g)!.sort()).toEqual(['GET /contacts/… (1)', 'GET /contacts/… (2)']);
@@ -119,7 +143,7 @@ test('the list has the errors and the statement of the first finding, and each c
   expect([error, query, others]).toMatchObject([
     { kind: 'error', text: 'login --password Hunter2 refused', placeholder: 'error (text 1)' },
     { kind: 'statement', text: statement, placeholder: 'UPDATE users' },
-    [],
+    [{ kind: 'name', text: 'POST /buy/ann', placeholder: 'POST /buy/…' }],
   ]);
   const shown = (report: string): boolean[] => [error!.text, statement, 'bob'].map((text) => report.includes(text));
   expect(shown(sharedReport(trace))).toEqual([false, false, false]);

@@ -2,20 +2,21 @@
 import { inspect } from 'node:util';
 import { csvOf } from '../formats/spans/row-dialects';
 
-/** Letters only, so that no rule for numbers or ids can hide a marker. */
+/** A marker is a pronounceable word, so that no rule for numbers or random tokens can hide it. */
 export const MARKER = /ZQX[a-z]*/g;
+const SYLLABLES = ['an', 'en', 'in', 'on', 'ar', 'er', 'or', 'al', 'el', 'ol'];
 let markerCount = 0;
 
-export function marker(): string {
-  return `ZQX${[...String(++markerCount)].map((digit) => 'abcdefghij'[Number(digit)]).join('')}`;
+export function marker(prefix = 'ZQXp'): string {
+  return `${prefix}${[...String(++markerCount)].map((digit) => SYLLABLES[Number(digit)]).join('')}`;
 }
 
-/** A marker in a text that its author may select. */
-export const QUOTABLE = 'ZQXq';
+/** The markers in a text, and in a name, that their author may select. */
+export const QUOTABLE = 'ZQXqu';
+export const RESTORABLE = 'ZQXt';
 
-function quotable(): string {
-  return marker().replace('ZQX', QUOTABLE);
-}
+const quotable = (): string => marker(QUOTABLE);
+const restorable = (): string => marker(RESTORABLE);
 
 export interface Recording {
   readonly file: string;
@@ -32,6 +33,7 @@ interface Call {
   readonly statement?: string;
   readonly url?: string;
   readonly error?: string;
+  readonly attributes?: Record<string, string>;
 }
 
 const START_MS = 1_790_000_000_000;
@@ -42,15 +44,16 @@ const REASON = 'ECONNRESET';
 const KEPT = ['/charge', REASON];
 const KEPT_STATEMENTS = [...KEPT, 'AUTH', 'SET session:…', 'UPDATE users', 'INSERT cards', 'find orders'];
 
-const privateUrl = (path: string): string =>
-  `https://${marker()}:${marker()}@pay.example.org${path}/${marker()}/${marker()}?key=${marker()}&${marker()}#${marker()}`;
+/** A URL is a name if a span is named after it. */
+const privateUrl = (path: string, mark: () => string = restorable): string =>
+  `https://${mark()}:${mark()}@pay.example.org${path}/${mark()}/${mark()}?key=${mark()}&${mark()}#${mark()}`;
 const errorText = (): string => `card of ${quotable()} failed: ${REASON}`;
 
 /** Some tracers name a span after its statement or URL. */
 function callsOf(isNamedByValue: boolean): Call[] {
-  const calls = [
+  const calls: Partial<Call>[] = [
     { system: 'redis', statement: `AUTH ${marker()} ${marker()}` },
-    { system: 'redis', statement: `SET session:${marker()} ${marker()}\nGET ${marker()}` },
+    { system: 'redis', statement: `SET session:${restorable()} ${marker()}\nGET ${marker()}` },
     {
       system: 'postgresql',
       statement: `UPDATE users SET a = '${marker()}', b = $$${marker()}$$ WHERE c = '${marker()}`,
@@ -59,29 +62,58 @@ function callsOf(isNamedByValue: boolean): Call[] {
     { system: 'mongodb', statement: `{"find":"orders","filter":{"mail":"${marker()}","in":["${marker()}"]}}` },
     { system: 'oracle', statement: `SELECT q'[it's from ${marker()} where]' FROM dual` },
     { url: privateUrl('/charge'), error: errorText() },
+    ...callsWithPrivateNames(),
   ];
   return calls.map((call, k) => ({
     ...call,
     id: String(k + 1).padStart(16, '0'),
     startMs: START_MS + (k + 0.5) * 1.1 * CALL_MS,
-    name: isNamedByValue ? (call.statement ?? `POST ${call.url}`) : (call.system ?? 'POST /charge'),
+    name: call.name ?? (isNamedByValue ? (call.statement ?? `POST ${call.url}`) : (call.system ?? 'POST /charge')),
   }));
 }
 
-function attributesOf({ system, statement, url }: Partial<Call>): Record<string, string> {
+/** These names are published up to their first value, so each marker is a part of a value. */
+function callsWithPrivateNames(): Partial<Call>[] {
+  const publish = (queue: string): Partial<Call> => ({
+    name: `${queue} publish`,
+    attributes: { 'messaging.system': 'mqtt', 'messaging.destination.name': queue },
+  });
+  const select = (system: string, database: string): Partial<Call> => ({
+    name: 'SELECT',
+    system,
+    statement: 'SELECT * FROM notes',
+    attributes: { 'db.name': database },
+  });
+  const [route, first] = [`/reset/${restorable()}48213`, `/${restorable()}vKqXzTbNwRfLmYcHsDgJ`];
+  return [
+    publish(`homes.${restorable()}48213.${restorable()}`),
+    publish(`${restorable()}@example.org`),
+    select('sqlite', `/home/${restorable()}/app.db`),
+    select('mariadb', `tenant_${restorable()}48213`),
+    { name: `POST ${route}`, url: `https://pay.example.org${route}`, attributes: { 'http.route': route } },
+    { name: `POST ${first}`, url: `https://pay.example.org${first}` },
+  ];
+}
+
+function attributesOf({ system, statement, url, attributes }: Partial<Call>): Record<string, string> {
   return {
+    ...attributes,
     'http.request.header.authorization': marker(),
     'enduser.id': marker(),
-    ...(system && { 'db.system': system, 'db.statement': statement!, 'db.connection_string': privateUrl('/db') }),
+    ...(system && {
+      'db.system': system,
+      'db.statement': statement!,
+      'db.connection_string': privateUrl('/db', marker),
+    }),
     ...(url && { 'http.method': 'POST', 'http.url': url }),
   };
 }
 
-const ROOT_MS = 9 * CALL_MS;
+const ROOT_MS = 16 * CALL_MS;
 const rootOf = (): Call => ({
   id: ROOT,
   startMs: START_MS,
-  name: `GET /login/${marker()}?code=${marker()}`,
+  name: `GET /login/${restorable()}?code=${restorable()}`,
   error: errorText(),
 });
 const msOf = ({ id }: Call): number => (id === ROOT ? ROOT_MS : CALL_MS);
@@ -313,7 +345,7 @@ const xray: Writer = ([root, ...calls]) => ({
     namespace: 'remote',
     start_time: call.startMs / 1000,
     end_time: (call.startMs + CALL_MS) / 1000,
-    sql: call.system && { database_type: call.system, sanitized_query: call.statement, url: privateUrl('/db') },
+    sql: call.system && { database_type: call.system, sanitized_query: call.statement, url: privateUrl('/db', marker) },
     http: call.url && { request: { method: 'POST', url: call.url } },
     ...(call.error && { fault: true, cause: { exceptions: [{ message: call.error }] } }),
   })),
@@ -434,11 +466,14 @@ export function otherRecordings(): Recording[] {
     },
   });
   const packets = [
-    packet(0, [50_312, 80], { 'http.request.method': 'POST', 'http.request.uri': `/a/${marker()}?${marker()}` }),
+    packet(0, [50_312, 80], {
+      'http.request.method': 'POST',
+      'http.request.uri': `/a/${restorable()}?${restorable()}`,
+    }),
     packet(30, [80, 50_312], { 'http.response.code': '503', 'http.request.uri': privateUrl('/') }),
   ];
   const traceEvents = [1, 2].flatMap((pid) => [
-    { ph: 'X', pid, tid: 1, ts: 1000 * pid, dur: 500, name: `paint url=${marker()}`, args: { url: marker() } },
+    { ph: 'X', pid, tid: 1, ts: 1000 * pid, dur: 500, name: `paint url=${restorable()}`, args: { url: marker() } },
     { ph: pid === 1 ? 's' : 'f', bp: 'e', pid, tid: 1, ts: 1000 * pid + 100, id: '0x1', name: 'ipc', cat: 'ipc' },
   ]);
   return [
@@ -501,9 +536,11 @@ export function logRecordings(): Recording[] {
       `10:00:00.000 api sent Charge to bank id=1 card=${marker()}`,
       '10:00:00.004 bank received Charge from api id=1',
       `10:00:00.005 bank declined card ${quotable()}`,
-      `10:00:00.006 api sent invoice to ${quotable()}@example.org`,
-      `10:00:00.006 ${quotable()}@example.org sent Login to api`,
-      `10:00:00.007 api received order from ${quotable()}@example.org`,
+      `10:00:00.006 api sent invoice to ${restorable()}@example.org`,
+      `10:00:00.006 ${restorable()}@example.org sent Login to api`,
+      `10:00:00.007 api received order from ${restorable()}@example.org`,
+      `10:00:00.008 api sent Push to device-${restorable()}48213`,
+      `10:00:00.009 api sent Refund(card=${quotable()}) to bank`,
     ],
     'clocks.log': [
       ...['api {"api":1}', 'Charge', 'bank {"api":1,"bank":1}', `accepts ${quotable()}`],
@@ -523,6 +560,12 @@ export function logRecordings(): Recording[] {
       { t: 5, node: 'bank', kind: 'deliver', msg: 1, log: { event: 'accepted', token: marker() } },
       { t: 6, node: 'bank', kind: 'state', set: { last: quotable() } },
       { t: 7, node: 'bank', kind: 'note', text: `declined ${quotable()}`, log: { user: marker() }, same: marker() },
+    ].map((line) => JSON.stringify(line)),
+    // A program has copied the header of a simulated run.
+    'copied.trace.jsonl': [
+      { faultline: 1, title: 'Own', model: 'request-reply', seed: 42, nodes: [{ id: 'api' }], unit: 'us' },
+      { t: 0, node: 'api', kind: 'send', msg: 1, to: `${restorable()}4155`, type: 'Charge', body: { pin: quotable() } },
+      { t: 7, node: 'api', kind: 'note', text: `declined ${quotable()}` },
     ].map((line) => JSON.stringify(line)),
   };
   return Object.entries(logs).map(([file, lines]) => ({ file, text: `${lines.join('\n')}\n`, kept: ['Charge'] }));

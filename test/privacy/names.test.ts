@@ -1,12 +1,20 @@
 /** The words that a shared copy keeps of a name and of an error. */
+import { hash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createQuoter } from '../../src/sharing/quotations';
 import { sharedError, sharedErrorLine, sharedLogText } from '../../src/sharing/shared-errors';
-import { shortSpanName, shortStatement } from '../../src/span-analysis/shortened-names';
+import { sharedMessageType } from '../../src/sharing/shared-logs';
+import { spanNameForms, statementNameForms } from '../../src/span-analysis/operation-names';
+import { shortenName } from '../../src/span-analysis/shortened-names';
+import type { NameKind } from '../../src/span-analysis/shortened-names';
 import { hostOf } from '../../src/spans/urls';
 import { isIdentifier } from '../../src/trace/labels/log-line';
 import { errorLine } from '../../src/trace/span-report/text';
+import { root } from '../bundled';
+import { QUOTABLE, RESTORABLE, marker } from './marked-recordings';
 
 test.each([
   ['GET /api/v1/contacts/ann', 'GET /api/v1/contacts/…'],
@@ -41,7 +49,7 @@ test.each([
   ['job:4111111111111111', 'job:…'],
   ['SELECT * FROM u WHERE name LIKE s', 'SELECT u'],
   ['S3.ListObjectsV2Command', 'S3.ListObjectsV2Command'],
-  ['chat model-3-5-large-20241022', 'chat model-3-5-large-20241022'],
+  ['chat model-3-5-large-20241022', 'chat model-3-5-large-…'],
   ['middleware - oauth2 step 3', 'middleware - oauth2 step 3'],
   ['card 4111 1111 1111 1111', 'card …'],
   ['card 5500-0000-0000-0004', 'card …'],
@@ -58,14 +66,30 @@ test.each([
   ['OrderService$$Lambda$1234/0x0000000800c4b040.run', 'OrderService…'],
   ['Cart.add(s)', 'Cart.add…'],
   ['ann@example.org', 'operation'],
+  ['48213', 'operation'],
+  ['sync-user-48213', 'sync-user-…'],
+  ['verify otp:482913', 'verify otp:…'],
+  ['orders.48213.created publish', 'orders.… publish'],
+  ['GET /QpZrTwBnXkLm', 'GET /…'],
+  ['GET /xkq-pzrt-wbn', 'GET /…'],
+  ['POST https://10.0.0.12:8443/pay', 'POST https://10.0.0.12:8443/pay'],
+  ['read C:\\Users\\Ann Lee\\notes.txt', 'read …/notes.txt'],
+  ['list ~/clients/ann', 'list …'],
   ["SELECT a FROM b WHERE pin = 's'", 'SELECT b'],
   ...[
     ...['(*Cart).Total', 'main.(*Server).handleOrder', 'example.org/shop/orders.(*Repo).Save', 'Cart.total()'],
     ...['(temporary) publish', '@Scheduled cleanup', 'render route (app) /checkout', 'sha256WithRSAEncryption'],
-    ...['GET ^api/users/(?P<pk>[^/.]+)/$', 'middleware - <anonymous>', 'refresh token', 'AUTH', '503', 'Token::new'],
+    ...[
+      'GET ^api/users/(?P<pk>[^/.]+)/$',
+      'middleware - <anonymous>',
+      'refresh token',
+      'AUTH',
+      'localhost:10000',
+      'Token::new',
+    ],
   ].map((name) => [name, name]),
 ])('the span name %s becomes %s', (name, shared) =>
-  expect(shortSpanName(name, {}, (path) => path === '/known/route/here')).toBe(shared),
+  expect(spanNameForms(name, {}, (path) => path === '/known/route/here').short).toBe(shared),
 );
 
 test.each([
@@ -98,7 +122,76 @@ test.each([
   ['elasticsearch', 'GET /users/_doc/s?q=s', 'GET /users/…'],
   ['elasticsearch', 's', 'query'],
 ])('a statement of “%s”, %j, becomes %s', (system, query, shared) =>
-  expect(shortStatement(query, { db: { system, query } })).toBe(shared),
+  expect(statementNameForms(query, { db: { system, query } }).short).toBe(shared),
+);
+
+test.each<[NameKind, string, string]>([
+  ['queue', 'homes/48213/users/ann@example.org/lock', 'homes/…'],
+  ['queue', 'Ann Lee <ann@example.org>', ''],
+  ['queue', 'sms.+4915112345678', 'sms.…'],
+  ['queue', 'user.٤٨٢١٣', 'user.…'],
+  ['queue', 'amq.gen-JzTY20BRgKO-HjmUJj0wLg', 'amq.gen-…'],
+  ['queue', 'reply.0f8fad5b-d9cb-469f-a165-70867728950e', 'reply.…'],
+  ['queue', 'https://sqs.example.org/123456789012/orders', 'https://sqs.example.org/…'],
+  ['queue', 'jobs user=ann', 'jobs …'],
+  ['queue', 'jobs "ann"', 'jobs …'],
+  ['queue', 'token:ann', 'token:…'],
+  ['queue', 'ann%40example.org', ''],
+  ['database', 'sqlite /home/ann/clients/app.db', 'sqlite …/app.db'],
+  ['database', 'sqlite C:\\Users\\Ann Lee\\app.db', 'sqlite …/app.db'],
+  ['database', 'sqlite file:///home/ann/app.db?key=s', 'sqlite …'],
+  ['database', 'postgresql tenant_48213', 'postgresql tenant_…'],
+  ['recipient', '415-555-0123', ''],
+  ['recipient', '203.0.113.77', ''],
+  ['recipient', 'users/ann', ''],
+  ['recipient', 'user-48213', 'user-…'],
+  ['host', 'ann@example.org', ''],
+  ['key', 'vKqXzTbNwRfLmYcH:profile', ''],
+  ['path', '/reset/Zk81mQ0pLw4Tt7Yx2BvN', '/reset/…'],
+  ['path', '/users/ann.lee@example.org/orders', '/users/…'],
+  ['path', '/orders/48213/items/{id}', '/orders/…'],
+  ['path', '/cart?user=ann', '/…'],
+  ...Object.entries({
+    queue: ['orders.v2.created', '/queue/orders', 'kafka-dlq', 'otpravka-uvedomleniy', 'заказы', 'orders (temporary)'],
+    database: ['postgresql shop', 'redis 15', 'sqlite :memory:', 'mssql AdventureWorks'],
+    recipient: ['n2', 'payment service', 'kafka-1.kafka'],
+    host: ['rabbit@host1', '10.0.0.12:2380', 'web-7d9f8c6b5-x2x4z'],
+    path: ['/@:user/posts', '/{controller=Home}/{id?}', '/v1/graphql', '/oauth2/jwks', '/xmlrpc.php', '/getUserById'],
+  }).flatMap(([kind, names]) => names.map((name): [NameKind, string, string] => [kind as NameKind, name, name])),
+])('the %s %s becomes “%s”, even if it is recorded as a route', (kind, name, shared) =>
+  expect(shortenName(name, kind, () => true)).toBe(shared),
+);
+
+test('most tokens of letters are recognized, and no word of the manual is taken for one', () => {
+  const isKept = (word: string): boolean => shortenName(word, 'queue') === word;
+  const tokens = Array.from({ length: 200 }, (_, n) =>
+    hash('sha512', String(n), 'base64')
+      .replace(/[^A-Za-z]/g, '')
+      .slice(0, 20),
+  );
+  expect(tokens.filter(isKept).length).toBeLessThan(20);
+  const words = new Set(readFileSync(join(root, 'docs/terms.md'), 'utf8').match(/[A-Za-z]+/g));
+  expect([...words, marker(), marker(QUOTABLE), marker(RESTORABLE)].filter((word) => !isKept(word))).toEqual([]);
+});
+
+test.each([
+  ['redis', 'SET session:ann s', 'SET session:ann'],
+  ['redis', 'AUTH ann s', 'AUTH'],
+  ['elasticsearch', 'GET /users/_doc/ann?q=s {"s":1}', 'GET /users/_doc/ann'],
+  ['mysql', "UPDATE users SET a = 's'", 'UPDATE users'],
+])('the whole name of a statement of “%s”, %j, has no value but its key', (system, query, whole) =>
+  expect(statementNameForms(query, { db: { system, query } }).whole).toBe(whole),
+);
+
+test.each([
+  ['AppendEntries(term=3, entries=2)', 'AppendEntries (text 1)'],
+  ['vote granted', 'vote (text 1)'],
+  ['Heartbeat: s', 'Heartbeat (text 1)'],
+  ['ann@example.org logs in', '(text 1)'],
+  ['user=ann logs in', '(text 1)'],
+  ['otp482913 sent', '(text 1)'],
+])('the message %j of a log becomes %s', (message, shared) =>
+  expect(sharedMessageType(message, createQuoter(new Set()))).toBe(shared),
 );
 
 const INSIDE = ' from secret where ; delete from secret ';
@@ -127,7 +220,7 @@ test('no word of an SQL text becomes a table, whether the dialect is known or no
   );
   const keepsNoText = fc.property(statements, ({ system, texts, length }) => {
     const query = `SELECT ${texts.join(', ')} FROM orders`.slice(0, length);
-    expect(shortStatement(query, { db: { system } })).toMatch(/^SELECT(?: o\w*)?$/);
+    expect(statementNameForms(query, { db: { system } }).whole).toMatch(/^SELECT(?: o\w*)?$/);
   });
   await fc.assert(keepsNoText, { numRuns: 1000 });
 });

@@ -22,6 +22,7 @@ import { bundledPath, gallery, isBundledSample } from '../inputs/bundled';
 import { fileErrorCause } from '../../base/files/error-cause';
 import { isFileError } from '../files/file-error';
 import type { Io } from '../output/io';
+import { quotedByOptions } from '../output/quoting';
 import type { WorkspaceNotes } from '../files/notes-files';
 import { joinPath } from '../files/paths';
 import { readBytesSync, readUtf8Sync, recordInput } from '../files/read-files';
@@ -35,7 +36,7 @@ export function playerEnvironment(args: Args, notes: WorkspaceNotes): Environmen
   const roots = ['.', isFolder(args.files[0]!) ? args.files[0]! : dirname(args.files[0]!)];
   const full: Environment & DocumentHost = {
     gallery: gallery(),
-    quoted: args.has('quote') ? 'all' : undefined,
+    quoted: quotedByOptions(args),
     bundled: bundledPath,
     linked(path, from) {
       if (path.startsWith(BUNDLED)) return bundledPath(`media/${path.slice(BUNDLED.length)}`);

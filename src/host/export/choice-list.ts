@@ -6,7 +6,7 @@ export interface NoteRow extends QuickPickItem {
   /** Identifies the note or the quotation. A separator has none. */
   readonly key?: string;
   /** `isCut` is true if the text is too long for its row. */
-  readonly quotation?: { readonly text: string; readonly isCut: boolean };
+  readonly quotation?: { readonly text: string; readonly isCut: boolean; readonly isName: boolean };
 }
 
 interface NoteList {
@@ -33,8 +33,10 @@ export function showNoteList({ title, placeholder, rows, action }: NoteList): Pr
   const buttons = [{ iconPath: new ThemeIcon('eye'), tooltip: 'Show the Whole Text' }];
   const items = rows.map((row) => (row.quotation?.isCut ? { ...row, buttons } : row));
   const quotations = items.filter(({ quotation }) => quotation !== undefined);
+  // A whole path can contain a token, so each name needs its own decision.
+  const texts = quotations.filter(({ quotation }) => !quotation!.isName);
   pick.buttons = [
-    ...(quotations.length > 1 ? [selectAll] : []),
+    ...(texts.length > 1 ? [selectAll] : []),
     ...(action === undefined ? [] : [{ iconPath: new ThemeIcon('edit'), tooltip: CHANGE_TARGET }]),
   ];
   Object.assign(pick, { title, placeholder, canSelectMany: rows.length > 0, matchOnDetail: true });
@@ -53,7 +55,7 @@ export function showNoteList({ title, placeholder, rows, action }: NoteList): Pr
       if (rows.length > 0 || row !== undefined) finish(row !== changeRow);
     });
     pick.onDidTriggerButton((button) => {
-      if (button === selectAll) pick.selectedItems = [...new Set([...pick.selectedItems, ...quotations])];
+      if (button === selectAll) pick.selectedItems = [...new Set([...pick.selectedItems, ...texts])];
       else finish(false);
     });
     pick.onDidTriggerItemButton(

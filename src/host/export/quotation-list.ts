@@ -87,20 +87,24 @@ export function quotedIn(source: Uri, selected: ReadonlySet<string> = new Set())
 
 /** `picked` has the keys of the texts that the output already quotes. */
 export function quotationRows(quotations: readonly Quotation[], picked?: ReadonlySet<string>): NoteRow[] {
-  const rows = quotations.map(({ key, text, placeholder }): NoteRow => {
-    const line = oneLine(text.slice(0, MAX_ROW_CHARS));
-    const end = firstLineEnd(line);
-    return {
-      key,
-      label: withoutIcons(line.slice(0, end)),
-      ...(end < line.length
-        ? { detail: withoutIcons(line.slice(end).trim()) }
-        : { description: withoutIcons(placeholder) }),
-      picked: picked?.has(key) === true,
-      quotation: { text, isCut: line.length - end > LINE_CHARS },
-    };
-  });
-  return rows.length === 0 ? [] : [separator('Quotations'), ...rows];
+  const group = (title: string, members: readonly Quotation[]): NoteRow[] =>
+    members.length === 0 ? [] : [separator(title), ...members.map((each) => quotationRow(each, picked))];
+  const [names, texts] = [true, false].map((isName) => quotations.filter(({ kind }) => (kind === 'name') === isName));
+  return [...group('Quotations', texts!), ...group('Shortened names', names!)];
+}
+
+function quotationRow({ key, text, kind, placeholder }: Quotation, picked: ReadonlySet<string> | undefined): NoteRow {
+  const line = oneLine(text.slice(0, MAX_ROW_CHARS));
+  const end = firstLineEnd(line);
+  return {
+    key,
+    label: withoutIcons(line.slice(0, end)),
+    ...(end < line.length
+      ? { detail: withoutIcons(line.slice(end).trim()) }
+      : { description: withoutIcons(placeholder) }),
+    picked: picked?.has(key) === true,
+    quotation: { text, isCut: line.length - end > LINE_CHARS, isName: kind === 'name' },
+  };
 }
 
 function firstLineEnd(line: string): number {

@@ -10,7 +10,8 @@ import { errorText, hasFailed } from '../../spans/span-error';
 import type { Explanation } from '../../trace/span-report/explanation';
 import { unrecordedText } from '../../trace/span-report/overlap-text';
 import type { OverlapLine, Subject } from '../../trace/span-report/overlaps';
-import { shortKey, shortSpanName } from '../shortened-names';
+import { spanNameForms } from '../operation-names';
+import { shortenName } from '../shortened-names';
 import type { ListedTrace } from '../trace-list';
 import { OMITTED_KEY, accessesOf } from './access';
 import { clockDoubt, onePerRequest, routeOf } from './candidates';
@@ -30,6 +31,7 @@ const MIN_SLOW_NS = 50e6;
 const MIN_SLOW_SHARE = 1 / 5;
 /** Each examined call needs one pass over the traces. */
 const MAX_EXAMINED_CALLS = 5;
+const NOT_EXAMINED = `Other requests were searched for only ${MAX_EXAMINED_CALLS} of the failed or slow statements.`;
 const MAX_ROUTES = 3;
 /** Two pipelines that begin with this many equal commands count as one operation. */
 const MAX_COMPARED_LABELS = 100;
@@ -46,13 +48,19 @@ export function* overlapLinesOf(
   const lines: OverlapLine[] = [];
   const select = createSelector(traces);
   const hasLine = (call: Span): boolean => lines.some(({ span }) => operationOf(spans[span]!) === operationOf(call));
-  for (const span of examinedCalls(spans, explanation)) {
+  const calls = examinedCalls(spans, explanation);
+  const [examined, next] = [calls.slice(0, MAX_EXAMINED_CALLS), calls[MAX_EXAMINED_CALLS]];
+  for (const span of examined) {
     const selection = hasLine(spans[span]!) ? undefined : select(spans, spans[span]!);
     if (selection === undefined) continue;
     const found = yield* isConnectionWait(spans[span]!) ? poolLine(selection) : writersLine(selection);
     const line = withGap(found, gapTextOf(selection, gap));
     if (line !== undefined && lines.every(({ text }) => text !== line.text)) lines.push({ span, ...line });
   }
+  // The calls with a statement of their own come first.
+  const isRepeat = (span: number): boolean => operationOf(spans[span]!) === operationOf(spans[next!]!);
+  if (next !== undefined && traces.length > 1 && !examined.some(isRepeat))
+    lines.push({ span: next, count: 0, text: NOT_EXAMINED, sharedText: NOT_EXAMINED });
   return lines;
 }
 
@@ -78,7 +86,7 @@ function examinedCalls(spans: readonly Span[], { findings, summary, focus }: Exp
   examined.sort((a, b) => failedRank(b) - failedRank(a) || durationOf(spans[b]!) - durationOf(spans[a]!));
   const seen = new Set<string>();
   const distinct = examined.filter((n) => seen.size < seen.add(operationOf(spans[n]!)).size);
-  return [...new Set([...distinct, ...examined])].slice(0, MAX_EXAMINED_CALLS);
+  return [...new Set([...distinct, ...examined])];
 }
 
 /** Some drivers record a cache miss or an empty result as an error. */
@@ -136,8 +144,7 @@ function* writersLine(selection: Selection): Generator<void, Line | undefined> {
 }
 
 function shortKeyOf(target: Target): string {
-  const name = shortKey(target.name);
-  return name === OMITTED_KEY && target.name !== OMITTED_KEY ? 'a key' : name;
+  return target.name === OMITTED_KEY ? OMITTED_KEY : shortenName(target.name, 'key') || 'a key';
 }
 
 function verbOf({ call }: Selection): string {
@@ -156,8 +163,13 @@ function clockCaveat(matches: readonly Match[], { call }: Selection): string[] {
 function* poolLine(selection: Selection): Generator<void, Line | undefined> {
   const users = (yield* poolUsersOf(selection)).filter(isProven);
   if (users.length === 0) return undefined;
-  const { name } = poolSubject(selection.store);
-  return { count: users.length, text: poolText(users, name, routeOf), sharedText: poolText(users, name, shortRouteOf) };
+  const { store } = selection;
+  const database = shortenName(store.database ?? '', 'database') || undefined;
+  return {
+    count: users.length,
+    text: poolText(users, poolSubject(store).name, routeOf),
+    sharedText: poolText(users, poolSubject({ ...store, database }).name, shortRouteOf),
+  };
 }
 
 function poolText(users: readonly Match[], name: string, nameOf: (handler: Span) => string): string {
@@ -180,7 +192,7 @@ function poolText(users: readonly Match[], name: string, nameOf: (handler: Span)
 
 function shortRouteOf(handler: Span): string {
   const facts = factsOf(handler);
-  return shortSpanName(routeOf(handler), facts, (path) => path === facts.http?.route);
+  return spanNameForms(routeOf(handler), facts, (path) => path === facts.http?.route).short;
 }
 
 function routesText(users: readonly Match[], nameOf: (handler: Span) => string): string {

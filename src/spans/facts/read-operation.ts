@@ -1,6 +1,6 @@
 /** Reads what a span does, and with whom: its request, statement, message or step of an agent, and its peer. */
 import type { Span } from '../span';
-import { endsWithEmailAddress, hostOf, urlPath, withoutUser } from '../urls';
+import { hostOf, urlPath, withoutUser } from '../urls';
 import type { Traits } from './dialect';
 import { SETTLEMENT } from './dialects';
 import type { AgentFacts, DatabaseFacts, HttpFacts, MessageFacts, RpcFacts, TransactionEnd } from './span-facts';
@@ -156,11 +156,7 @@ export function readPeer(span: Span, fields: Fields, address: string | undefined
   const name = recordedPeerOf(span, fields, address);
   // The user and the query of an address are no part of the peer.
   if (!name || !/[@?#;]/.test(name)) return name;
-  const peer = withoutUser(name).replace(ADDRESS_QUERY, '');
-  // X-Ray names a database `name@host`.
-  if (fields.values[FIELD.system] !== undefined) return peer;
-  // The name of a lane is published, and an email address names a person, not a part of the system.
-  return endsWithEmailAddress(peer) ? (textAt(fields, FIELD.queueSystem) ?? 'recipient') : peer;
+  return withoutUser(name).replace(ADDRESS_QUERY, '');
 }
 
 function recordedPeerOf({ kind, peer }: Span, fields: Fields, address: string | undefined): string | undefined {

@@ -1,9 +1,9 @@
 /** The sentences that begin the report of several requests. As in the list of a call, they state times and no cause. */
 import { formatDuration } from '../../../base/wording/duration';
 import { truncatedLine } from '../../../base/wording/text';
+import { statementNameForms } from '../../../span-analysis/operation-names';
 import { overlapsOf } from '../../../span-analysis/overlaps/overlaps';
 import { storeOf } from '../../../span-analysis/overlaps/store';
-import { shortStatement } from '../../../span-analysis/shortened-names';
 import type { ListedTrace } from '../../../span-analysis/trace-list';
 import { factsOf } from '../../../spans/facts/read-facts';
 import { isConnectionWait } from '../../../spans/queues';
@@ -59,5 +59,7 @@ function shortCallOf({ summary, span, call }: OverlappingRequest, traces: readon
   const { spans } = traces.find((each) => each.summary.trace === summary.trace)!;
   const recorded = spans.find(({ id }) => id === span)!;
   const query = factsOf(recorded).db?.query;
-  return query !== undefined && storeOf(recorded).isKeyValue ? shortStatement(query, factsOf(recorded)) : call;
+  return query !== undefined && storeOf(recorded).isKeyValue
+    ? statementNameForms(query, factsOf(recorded)).short
+    : call;
 }

@@ -6,7 +6,6 @@ import { listText } from '../../../base/wording/list';
 import { truncatedLine } from '../../../base/wording/text';
 import { TOLERANCE_NS } from '../../../span-analysis/graph/span-graph';
 import type { Span } from '../../../spans/span';
-import { displayName } from '../../../trace/names';
 import { SPAN_FLAG } from '../../../trace/span-report/explanation';
 import type { Explanation } from '../../../trace/span-report/explanation';
 import { spanLabel } from '../../../trace/span-report/operation';
@@ -108,8 +107,8 @@ export function togetherSteps(
   }
 
   function storeText(call: number): string {
-    const store = trace.header.nodes[spans.peerLane[call]!];
-    return store === undefined ? '' : ` to ${displayName(store)}`;
+    const store = spans.laneNames[spans.peerLane[call]!];
+    return store === undefined ? '' : ` to ${store}`;
   }
 
   function startSentence({ request, span, subject }: Action): string {
