@@ -5,6 +5,7 @@ import type { Span } from './span';
 import { generalSql, normalizeQuery } from './sql/normalize';
 import { memoizeByQuery } from './sql/query-cache';
 import { sqlSummaryOf } from './sql/summary';
+import { exceedsSqlLimit } from './sql/query';
 
 const DOCUMENT_SYSTEM = /mongo|dynamo|elastic|opensearch/i;
 /** A string of a document, with the colon that makes it a key. */
@@ -34,10 +35,19 @@ export function generalQuery(query: string, system = ''): string {
 }
 
 const generalNameOf = memoizeByQuery((query, system): string => {
-  if (/^\s*[{[]/.test(query) || DOCUMENT_SYSTEM.test(system))
-    return normalizeQuery(generalDocument(query.slice(0, MAX_DOCUMENT_CHARS)));
+  if (isDocument(query, system)) return normalizeQuery(generalDocument(query.slice(0, MAX_DOCUMENT_CHARS)));
   return isKeyValueCommand(query, system) ? commandWithoutValues(query) : generalSql(query, system);
 });
+
+/** Returns whether a limit leaves a part of a recorded query unread. */
+export function exceedsQueryLimit(query: string, system: string): boolean {
+  if (isDocument(query, system)) return query.length > MAX_DOCUMENT_CHARS;
+  return !isKeyValueCommand(query, system) && exceedsSqlLimit(query, system);
+}
+
+function isDocument(query: string, system: string): boolean {
+  return /^\s*[{[]/.test(query) || DOCUMENT_SYSTEM.test(system);
+}
 
 function generalDocument(document: string): string {
   return document.replace(DOCUMENT_STRING, (match: string, _: string, colon: string | undefined, at: number) => {

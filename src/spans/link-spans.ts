@@ -19,6 +19,7 @@ import { overhangsOf } from './late-ends';
 import type { Overhangs } from './late-ends';
 import { cyclesOf } from './parent-cycles';
 import type { Log, Span, SpanIds } from './span';
+import { spanSequence } from './span-order';
 import { pairSpans } from './span-pairs';
 import type { SpanPairs } from './span-pairs';
 import { indexSpanIds, rootOf } from './trace-groups';
@@ -75,7 +76,8 @@ export function* linkSpans(
   yield;
   const root = outermostOf(spans.indexOf(rootOf(spans)!), spans, pairs);
   const facts = spans.map(factsOf);
-  const tree = treeOf(withoutHolders(parentsOf(spans, pairs, root), facts));
+  const sequence = hasEarlierRules ? undefined : yield* spanSequence(spans);
+  const tree = treeOf(withoutHolders(parentsOf(spans, pairs, root), facts), sequence);
   yield;
   const asRecorded: Overhangs = hasEarlierRules ? new Map() : yield* overhangsOf(spans, pairs, tree, () => 0);
   const bounds = yield* clockBoundsOf(spans, lanes, pairs, asRecorded);

@@ -7,6 +7,7 @@ import { linkTraces } from './linked-traces';
 import type { LinkedTraces } from './linked-traces';
 import { withoutParentCycles } from './parent-cycles';
 import type { Span, SpanIds } from './span';
+import { compareTexts, compareTiedSpans } from './span-order';
 import { SPAN_LIMITS } from '../trace/span-report/limits';
 
 export interface TraceGroups {
@@ -61,7 +62,10 @@ export function* groupTraces(recorded: readonly Span[]): Generator<void, TraceGr
       const start = own.reduce((earliest, span) => Math.min(earliest, span.start ?? Infinity), Infinity);
       return { spans: consumers === undefined ? own : [...own, ...consumers], start };
     })
-    .sort((a, b) => b.spans.length - a.spans.length || a.start - b.start || 0);
+    .sort(
+      (a, b) =>
+        b.spans.length - a.spans.length || a.start - b.start || compareTexts(a.spans[0]!.trace, b.spans[0]!.trace),
+    );
   return { groups: groups.map((group) => group.spans), traces, repeated, linkHoleOf: holeOf };
 }
 
@@ -147,7 +151,14 @@ function earliestWithoutParent(spans: readonly Span[]): Span | undefined {
 
 function earliest(spans: readonly Span[], isCandidate: (span: Span) => boolean): Span | undefined {
   let best: Span | undefined;
-  for (const span of spans)
-    if (isCandidate(span) && (best === undefined || (span.start ?? Infinity) < (best.start ?? Infinity))) best = span;
+  for (const span of spans) if (isCandidate(span) && (best === undefined || isBetterRoot(span, best))) best = span;
   return best;
+}
+
+/** Of two spans with one start, the longer one encloses the other. The trace of a request precedes its consumers. */
+export function isBetterRoot(span: Span, other: Span): boolean {
+  const [start, otherStart] = [span.start ?? Infinity, other.start ?? Infinity];
+  if (start !== otherStart) return start < otherStart;
+  if (span.trace !== other.trace) return false;
+  return span.end === other.end ? compareTiedSpans(span, other) < 0 : compareTiedSpans(span, other) > 0;
 }

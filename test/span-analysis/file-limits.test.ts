@@ -2,6 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { readAll } from '../../src/formats/format';
 import { bytesInput } from '../../src/formats/io/reader';
+import { spanRowsCsv } from '../../src/formats/rows/csv-rows';
+import { hasTooManyRows } from '../../src/formats/spans/span-limit';
 import { createSpansReader } from '../../src/formats/spans/read';
 import type { SpanReadOptions } from '../../src/formats/spans/read';
 import { explanationJson } from '../../src/span-analysis/json';
@@ -131,6 +133,18 @@ describe('a log record that was sent again', () => {
 
 describe('an input with more than a million spans', () => {
   const REFUSAL = expect.stringContaining('more than 1,000,000 spans');
+
+  it('is refused before its rows are converted, which would report their invalid times', { tags: 'slow' }, () => {
+    const header = 'trace_id,span_id,name,start_time,duration_ms\n';
+    const { problems } = readAll(spanRowsCsv.read({}), header + 'a,b,c,03/04/2026 10:00,1\n'.repeat(1_000_001));
+    expect(problems.map(({ message }) => message)).toEqual([REFUSAL]);
+  });
+
+  it.each([
+    ['at the limit', 'a\n'],
+    ['with blank lines', 'a\n\n'],
+    ['with line breaks in its cells', '"\n"\n'],
+  ])('is not a table %s', (_, row) => expect(hasTooManyRows(`header\n${row.repeat(1_000_000)}`)).toBe(false));
 
   it('is refused at the first span past the limit', { tags: 'slow' }, () => {
     const one = span('root', 0, 1);

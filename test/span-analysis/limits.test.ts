@@ -41,6 +41,9 @@ const connection = (n: number, path = `root/c${n}`): Span =>
     notes: [{ at: (n + 0.5) * 1e6, text: 'acquired', fields: {} }],
   });
 
+const LONG_STATEMENT = 'A statement is too long';
+const withQuery = (text: string, system?: string): Span[] => [ROOT, span('root/q', 1, 2, query(text, system))];
+
 const SHAPES: [name: string, limit: number, sentence: string, spansOf: (size: number) => Span[]][] = [
   [
     'spans with one ID',
@@ -178,6 +181,35 @@ const SHAPES: [name: string, limit: number, sentence: string, spansOf: (size: nu
         span(`root/k${n}`, n * 900, n * 900 + 800, query(`GET ${'a:'.repeat(size - 1)}${'b'.repeat(n + 1)}`, 'redis')),
       ),
     ],
+  ],
+  [
+    'the characters of a statement',
+    1_000_000,
+    LONG_STATEMENT,
+    (size) => withQuery(`SELECT '${'a'.repeat(size - 21)}' FROM orders`),
+  ],
+  [
+    'the code of a statement',
+    100_000,
+    LONG_STATEMENT,
+    (size) => withQuery(`SELECT ${'a'.repeat(size - 19)} FROM orders`),
+  ],
+  [
+    'the parentheses of a statement',
+    100,
+    LONG_STATEMENT,
+    (size) => withQuery(`SELECT ${'('.repeat(size)}a${')'.repeat(size)} FROM orders`),
+  ],
+  ['a document', 100_000, LONG_STATEMENT, (size) => withQuery(`{"find":"${'a'.repeat(size - 11)}"}`, 'mongodb')],
+  [
+    'a stack trace',
+    1_000_000,
+    'A stack trace is too long',
+    (size) => {
+      const stack = `${'x'.repeat(500_000)}\n    at f (/app/a.js:1:1)\n`.padEnd(size, 'x');
+      const fields = { 'exception.message': 'invalid', 'exception.stacktrace': stack };
+      return [{ ...FAILED_ROOT, notes: [{ at: 1, text: 'exception', fields }] }];
+    },
   ],
 ];
 

@@ -10,6 +10,7 @@ import { readRecords } from '../responses/reader';
 import { EMPTY_RESULT } from '../responses/server-errors';
 import type { Span } from '../../spans/span';
 import { createSpansReader } from '../spans/read';
+import { TOO_MANY_SPANS, hasTooManyRows } from '../spans/span-limit';
 import { rowOf } from './columns';
 import { isComplete } from './find-rows';
 import { TABLE, spansOfRows } from './read-rows';
@@ -31,6 +32,10 @@ export const spanRowsCsv: Format = {
   read: (options) =>
     withDecoding(
       createSpansReader('rows', options, textInput(), (file, context) => {
+        if (hasTooManyRows(file.text)) {
+          context.error(TOO_MANY_SPANS);
+          return [];
+        }
         reportMissingEnd(file, context);
         return spansIn(file.text, context);
       }),

@@ -9,8 +9,9 @@ import type { SpanGraph } from '../graph/span-graph';
 export function* lateServersOf(graph: SpanGraph, hasCompleted: (span: number) => boolean): Generator<void, number[]> {
   const { parent, role, flags, end, outcomes } = graph;
   const late: number[] = [];
-  for (let i = 0; i < parent.length; i++) {
-    if (i % SLICE === SLICE - 1) yield;
+  for (let n = 0; n < graph.sequence.length; n++) {
+    if (n % SLICE === SLICE - 1) yield;
+    const i = graph.sequence[n]!;
     if (role[i] !== SPAN_ROLE.server || !hasCallerGivenUp(graph, i) || !hasCompleted(i)) continue;
     const last = outcomes.lastWork(i);
     // A span that ends at the disconnect does not show when its handler finished.

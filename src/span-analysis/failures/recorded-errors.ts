@@ -101,11 +101,12 @@ function* recordsOf(graph: SpanGraph, { logs }: ErrorSources): Generator<void, E
       records.push({ span, error, at: Number.isNaN(at) ? end[span]! : at, isLog, isFinal: note === final });
     }
   };
-  for (let span = 0; span < spans.length; span++) {
-    if (span % SLICE === SLICE - 1) yield;
+  for (let n = 0; n < graph.sequence.length; n++) {
+    if (n % SLICE === SLICE - 1) yield;
+    const span = graph.sequence[n]!;
     add(span, spans[span]!.notes, false);
   }
-  for (const [span, notes] of logs) add(span, notes, true);
+  if (logs.size > 0) for (const span of graph.sequence) add(span, logs.get(span) ?? [], true);
   return records.sort((a, b) => a.at - b.at || textOf(a.error).localeCompare(textOf(b.error), 'en'));
 }
 

@@ -40,10 +40,10 @@ export function* withNestedDriverSpans(
     for (const [wrapper, driver] of yield* pairsAmong(spans, tree, calls, limits))
       (nested ??= tree.parent.slice())[driver] = wrapper;
   }
-  return nested === undefined ? tree : treeOf(nested);
+  return nested === undefined ? tree : treeOf(nested, tree.sequence);
 }
 
-/** Most files list calls in order and without overlap. */
+/** Most calls do not overlap. */
 function hasSequentialCalls(spans: readonly Span[], { firstChild, children }: Tree, parent: number): boolean {
   let previousEnd = -Infinity;
   for (let at = firstChild[parent]!; at < firstChild[parent + 1]!; at++) {

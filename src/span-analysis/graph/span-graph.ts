@@ -119,10 +119,10 @@ export function hasFlag({ flags }: Pick<SpanGraph, 'flags'>, span: number, flag:
   return (flags[span]! & flag) !== 0;
 }
 
-/** Returns the spans that have one of these flags. */
-export function spansWith({ flags }: SpanGraph, flag: number): number[] {
+/** Returns the spans that have one of these flags, in order of their recorded start. */
+export function spansWith({ flags, sequence }: SpanGraph, flag: number): number[] {
   const found: number[] = [];
-  for (let i = 0; i < flags.length; i++) if ((flags[i]! & flag) !== 0) found.push(i);
+  for (let n = 0; n < sequence.length; n++) if ((flags[sequence[n]!]! & flag) !== 0) found.push(sequence[n]!);
   return found;
 }
 

@@ -12,10 +12,11 @@ const MAX_BROADCAST_NS = 1e9;
 
 /** Returns the deliveries of each redelivered message, in order. */
 export function* redeliveriesOf(graph: SpanGraph): Generator<void, number[][]> {
-  const { spans, role, start } = graph;
+  const { role, start } = graph;
   const byMessage = new Map<string, number[]>();
-  for (let i = 0; i < spans.length; i++) {
-    if (i % SLICE === SLICE - 1) yield;
+  for (let n = 0; n < graph.sequence.length; n++) {
+    if (n % SLICE === SLICE - 1) yield;
+    const i = graph.sequence[n]!;
     const message = role[i] === SPAN_ROLE.consumer ? messageKey(graph, i) : undefined;
     if (message === undefined) continue;
     addTo(byMessage, [nameKey(graph, i), message, graph.facts[i]!.message?.subscriber ?? ''].join('\n'), i);

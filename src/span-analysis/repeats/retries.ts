@@ -44,8 +44,8 @@ export function* retriesOf(graph: SpanGraph): Generator<void, Retries> {
     if (i % SLICE === SLICE - 1) yield;
     if (isAttempt(graph, i) && canBeRetried(graph, i)) scopes.add(scope[i]!);
   }
-  for (let i = 0; scopes.size > 0 && i < spans.length; i++)
-    if (isAttempt(graph, i) && scopes.has(scope[i]!)) addTo(calls, scope[i]!, i);
+  if (scopes.size > 0)
+    for (const i of graph.sequence) if (isAttempt(graph, i) && scopes.has(scope[i]!)) addTo(calls, scope[i]!, i);
   const toolsOrScopes = memoize<void, Int32Array>(() =>
     nearestAncestors(
       graph,

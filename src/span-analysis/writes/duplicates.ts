@@ -183,8 +183,9 @@ function* executionsByRequest(
 function* resendsOf(graph: SpanGraph): Generator<void, number[][]> {
   const { spans, firstChild, server, role } = graph;
   const groups: number[][] = [];
-  for (let i = 0; i < spans.length; i++) {
-    if (i % SLICE === SLICE - 1) yield;
+  for (let n = 0; n < graph.sequence.length; n++) {
+    if (n % SLICE === SLICE - 1) yield;
+    const i = graph.sequence[n]!;
     if (server[i]! < 0 || firstChild[i + 1]! - firstChild[i]! < 2) continue;
     const method = factsOf(spans[i]!).http?.method;
     if (method === undefined) continue;

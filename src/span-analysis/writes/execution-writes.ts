@@ -17,7 +17,7 @@ import type { SpanGraph } from '../graph/span-graph';
 import { REPETITIONS } from '../statements/statement';
 import type { Repetition, Statement } from '../statements/statement';
 import { independentParts, isEnclosingCommit, queriesOf } from './statement-order';
-import { keptWrites } from './transactions';
+import { writesOfTransactions } from './concurrent-transactions';
 import type { KeptWrite, Query } from './transactions';
 import { isPossibleWrite, withPossibleWrites } from './unnamed-executions';
 
@@ -85,7 +85,7 @@ export function createOperationFinder(
         doubtfulFrom,
       );
       const kept = independentParts(graph, withPossibleWrites(graph, queries), failedCalls).flatMap((part) =>
-        keptWrites(part, () => assumedCommit(execution)),
+        writesOfTransactions(part, () => assumedCommit(execution)),
       );
       const updatesAfterRead = kept.length === 0 ? undefined : updatesAfterReads(graph, queries);
       const possible = kept

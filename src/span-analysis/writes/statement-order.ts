@@ -5,6 +5,7 @@
 import { addTo } from '../../base/structures/collections';
 import { hasUnknownError, outcomeOf } from '../../spans/outcome';
 import { durationOf } from '../../spans/span';
+import { compareTiedSpans } from '../../spans/span-order';
 import { spanError } from '../../spans/span-error';
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import { childrenOf } from '../../trace/span-report/tree';
@@ -14,12 +15,9 @@ import type { SpanGraph } from '../graph/span-graph';
 import { mayBeEqual } from '../overlaps/store';
 import type { Statement } from '../statements/statement';
 import { isQuery } from './operations';
-import type { Query } from './transactions';
+import { withTiesResolved } from './tied-statements';
+import type { Query, TimedQuery } from './transactions';
 import { SPAN_LIMITS } from '../../trace/span-report/limits';
-
-export interface TimedQuery extends Query {
-  readonly at: number;
-}
 
 const BEGIN: Statement = { kind: 'begin' };
 
@@ -51,8 +49,8 @@ export function queriesOf(
       queries.push({ span, statement: { kind }, response: beganAt >= doubtfulFrom ? 'none' : 'ok', at: beganAt });
     }
   }
-  // The JavaScript SDK truncates start times to milliseconds, so only the order of export separates fast statements.
-  return queries.sort((a, b) => a.at - b.at || a.span - b.span);
+  queries.sort((a, b) => a.at - b.at || compareTiedSpans(spans[a.span]!, spans[b.span]!));
+  return withTiesResolved(graph, queries);
 }
 
 /**

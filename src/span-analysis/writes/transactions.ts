@@ -12,6 +12,10 @@ export interface Query {
   readonly response: 'ok' | 'refused' | 'none' | 'unknown-error';
 }
 
+export interface TimedQuery extends Query {
+  readonly at: number;
+}
+
 /** A statement that may have written, and that no span shows to be undone. */
 export interface KeptWrite {
   readonly span: number;

@@ -4,7 +4,7 @@ import { hasFlag } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
 import { statementsOf } from '../statements/statements';
 import type { Statement } from '../statements/statement';
-import type { TimedQuery } from './statement-order';
+import type { TimedQuery } from './transactions';
 import { SPAN_LIMITS } from '../../trace/span-report/limits';
 
 /**

@@ -184,11 +184,10 @@ function withMissingServers(graph: SpanGraph): { readonly tree: Tree; readonly c
     placed[orphan] = call;
     callsWithoutServer.add(call);
   }
-  return { tree: treeOf(placed), callsWithoutServer };
+  return { tree: treeOf(placed, graph.sequence), callsWithoutServer };
 }
 
-/** Only the order of export tells which of two tied statements ran first. That of other spans depends on the file. */
+/** Of the writes with one end, the statements come first, as a program sends a message after it has stored its data. */
 function compareTied(graph: SpanGraph, a: number, b: number): number {
-  if (isQuery(graph, a) || isQuery(graph, b)) return Number(isQuery(graph, b)) - Number(isQuery(graph, a));
-  return graph.spans[a]!.id < graph.spans[b]!.id ? -1 : 1;
+  return Number(isQuery(graph, b)) - Number(isQuery(graph, a));
 }

@@ -41,8 +41,9 @@ export function* largeWorkOf(input: Input): Generator<void, Pick<Timing, 'concur
   const ownUs = yield* ownTimes(input);
   const byOperation = new Map<number | string, number[]>();
   const largeSpans: number[] = [];
-  for (let span = 0; span < spans.length; span++) {
-    if (span % SLICE === SLICE - 1) yield;
+  for (let n = 0; n < spans.sequence.length; n++) {
+    if (n % SLICE === SLICE - 1) yield;
+    const span = spans.sequence[n]!;
     // The table nests the span of a driver in that of its library, which represents their call.
     if (ownUs[span] === 0 || (spans.flags[span]! & NOT_WORK) !== 0 || spans.parent[span] !== recorded.parent[span])
       continue;

@@ -209,6 +209,8 @@ export interface SpanTable {
   readonly skewUs: readonly number[];
   /** The parent span, or -1. The links have no cycles. */
   readonly parent: Int32Array;
+  /** See `Tree.sequence`. */
+  readonly sequence: Int32Array;
   /** The attempts of each retried call or redelivered message, in order. */
   readonly retries: readonly (readonly number[])[];
   /** A value of `SPAN_ROLE`. */

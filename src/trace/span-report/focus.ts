@@ -14,7 +14,7 @@ export function* focusOn(explanation: Explanation, span: number): Generator<void
   const whole = explanation.focus?.whole ?? explanation;
   if (span === whole.root) return whole;
   const { spans, spanOfEvent, summary, findings } = whole;
-  const tree = treeOf(spans.parent);
+  const tree = treeOf(spans.parent, spans.sequence);
   const inside = new Uint8Array(spans.length);
   const services = new Set<number>();
   let count = 0;

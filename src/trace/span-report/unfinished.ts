@@ -18,8 +18,7 @@ export function isUnfinished({ flags }: SpanTable, span: number): boolean {
 
 export function unfinishedSpans({ spans, focus }: Explanation): number[] {
   const found: number[] = [];
-  for (let span = 0; span < spans.length; span++)
-    if (isUnfinished(spans, span) && focus?.inside[span] !== 0) found.push(span);
+  for (const span of spans.sequence) if (isUnfinished(spans, span) && focus?.inside[span] !== 0) found.push(span);
   return found.sort((a, b) => spans.start[a]! - spans.start[b]!);
 }
 

@@ -35,20 +35,8 @@ export const EQUIVALENTS: Readonly<Record<string, Change>> = {
   'the current attribute names': (spans) => renamed(spans, new Map(RENAMED)),
   'the earlier attribute names': (spans) => renamed(spans, new Map(RENAMED.map(([old, now]) => [now, old]))),
   'a wrapper span in each handler': withWrappers,
-  'the reverse order': reversed,
+  'the reverse order': (spans) => spans.toReversed(),
 };
-
-/** Statements with one start keep their order, because only the order of export tells which of them ran first. */
-function reversed(spans: readonly Span[]): Span[] {
-  const isStatement = ({ attributes }: Span) => Object.keys(attributes).some((name) => name.startsWith('db.'));
-  const statements = spans.filter(isStatement);
-  const takeFirstAt = ({ start }: Span) =>
-    statements.splice(
-      statements.findIndex((each) => Object.is(each.start, start)),
-      1,
-    )[0]!;
-  return spans.toReversed().map((span) => (isStatement(span) ? takeFirstAt(span) : span));
-}
 
 function statusOf({ attributes }: Span): unknown {
   return STATUS_NAMES.map((name) => attributes[name]).find((status) => status !== undefined);
