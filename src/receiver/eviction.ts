@@ -1,8 +1,8 @@
 /** Chooses the traces that a full buffer drops: health checks, then the oldest traces that no problem needs. */
 import { addTo } from '../base/structures/collections';
+import type { ProblemGroup } from '../span-analysis/lists/problem-groups';
 import { isStoreCall } from '../span-analysis/overlaps/store';
 import { rootOf } from '../spans/trace-groups';
-import type { TraceSummary } from '../trace/span-report/explanation';
 import { keptTracesOf } from './kept-traces';
 import { isHealthCheck } from './routes';
 import { shareOf } from './trace-buffer';
@@ -10,12 +10,10 @@ import type { BufferedTrace, ChooseEviction, Eviction, TraceBuffer, TraceBufferL
 import type { IndexedTrace, TraceIndex } from './trace-index';
 
 interface PlannedEviction extends Eviction {
-  /** Undefined for log records without spans. */
-  readonly entry: IndexedTrace | undefined;
   /** The sum of the revisions of the traces. The plan does not apply to a trace that has changed since. */
   readonly revision: number;
-  /** See `History.add`. */
-  readonly passed: readonly TraceSummary[];
+  /** Keeps what the problems need to know about the traces. */
+  remember(): void;
 }
 
 /** A plan needs a pass over all traces, so it lasts for this share of the buffer. */
@@ -28,9 +26,9 @@ export function createEviction(buffer: TraceBuffer, index: TraceIndex, limits: T
 
   function next(spared: BufferedTrace): Eviction | undefined {
     for (let planned = plan.pop(); planned !== undefined; planned = plan.pop()) {
-      const { traces, revision, entry, passed } = planned;
+      const { traces, revision, remember } = planned;
       if (traces.includes(spared) || revisionOf(traces) !== revision) continue;
-      if (entry !== undefined) index.history.add(entry, passed);
+      remember();
       return planned;
     }
     return undefined;
@@ -55,8 +53,7 @@ function planOf(
   const groups = index.problemGroups();
   const kept = keptTracesOf(entries, groups, limits);
   const entryOfMember = new Map(entries.flatMap((entry) => entry.members.map((member) => [member, entry] as const)));
-  const passed = new Map<string, TraceSummary[]>();
-  for (const { passes, last } of groups) for (const { summary } of passes) addTo(passed, summary.trace, last);
+  const remember = createMemory(index, groups);
   const isProbe = (entry: IndexedTrace | undefined): entry is IndexedTrace =>
     entry !== undefined && entry.summary.problem === undefined && isHealthCheck(rootOf(entry.spans)!);
 
@@ -78,15 +75,27 @@ function planOf(
       share += shareOf(member, limits);
     }
     const leavesGap = !isProbe(entry) || entry.spans.some(isStoreCall);
-    plan.push({
-      traces,
-      leavesGap,
-      entry,
-      revision: revisionOf(traces),
-      passed: passed.get((entry?.trace ?? trace).id) ?? [],
-    });
+    plan.push({ traces, leavesGap, revision: revisionOf(traces), remember: () => entry && remember(entry) });
   }
   return plan;
+}
+
+function createMemory(
+  { history, evidence }: TraceIndex,
+  groups: readonly ProblemGroup[],
+): (entry: IndexedTrace) => void {
+  const groupKeys = new Map<string, string>();
+  const passed = new Map<string, ProblemGroup[]>();
+  for (const group of groups) {
+    for (const { trace } of group.traces) groupKeys.set(trace, group.problem.key);
+    for (const { summary } of group.passes) addTo(passed, summary.trace, group);
+  }
+  const noteSuccesses = evidence.beforeDrop(groups);
+  return (entry) => {
+    const { trace } = entry.summary;
+    history.add(entry, groupKeys.get(trace), passed.get(trace) ?? []);
+    noteSuccesses(entry);
+  };
 }
 
 function revisionOf(traces: readonly BufferedTrace[]): number {

@@ -2,7 +2,7 @@
 import { runToEnd } from '../base/job';
 import { operationTimesOf } from '../span-analysis/lists/operation-times';
 import { newestFirst, requestKeyOf } from '../span-analysis/lists/problem-groups';
-import type { DroppedTraces, Tally } from '../span-analysis/lists/problem-groups';
+import type { DroppedTraces, ProblemGroup, Tally } from '../span-analysis/lists/problem-groups';
 import { siteKeyOf } from '../span-analysis/lists/problem-sites';
 import { MIN_SUCCESSES, isServedSuccess, noteFirstStart, routeKey } from '../span-analysis/lists/slow-requests';
 import type { DroppedSuccess, EarlierRequests } from '../span-analysis/lists/slow-requests';
@@ -12,8 +12,8 @@ import type { TraceSummary } from '../trace/span-report/explanation';
 export interface History extends EarlierRequests {
   /** By the key of the problem or the client error. */
   readonly problems: ReadonlyMap<string, DroppedTraces>;
-  /** `passed` has the last occurrence of each problem whose `okSince` counts this trace. */
-  add(trace: ListedTrace, passed: readonly TraceSummary[]): void;
+  /** `groupKey` is the key of the group that has this trace, and `passed` has the groups whose `okSince` counts it. */
+  add(trace: ListedTrace, groupKey: string | undefined, passed: readonly ProblemGroup[]): void;
 }
 
 const MAX_PROBLEMS = 500;
@@ -21,6 +21,8 @@ const MAX_ROUTES = 1_000;
 const MAX_FIRST_STARTS = 5_000;
 /** For each problem: the number of different requests, and for each route: the number of durations. */
 const MAX_REQUESTS = 20;
+/** This exceeds the number of sites that the host gets, so the host knows when the history has lost a site. */
+const MAX_SITES = 50;
 const MAX_SUCCESSES = 100;
 
 export function createHistory(): History {
@@ -45,13 +47,13 @@ export function createHistory(): History {
     problems,
     successes,
     firstStarts,
-    add(trace, passed) {
+    add(trace, groupKey, passed) {
       const { summary } = trace;
-      const own = summary.problem ?? summary.clientError;
-      if (own !== undefined) update(own.key, ({ occurrences }) => ({ occurrences: withTrace(occurrences, summary) }));
-      for (const last of passed) {
+      const key = groupKey ?? summary.clientError?.key;
+      if (key !== undefined) update(key, ({ occurrences }) => ({ occurrences: withTrace(occurrences, summary) }));
+      for (const { problem, last } of passed) {
         const isCurrent = (pass: Tally): boolean => newestFirst(pass.summary, last) < 0;
-        update(last.problem!.key, ({ passes }) => ({ passes: withTrace(passes.filter(isCurrent), summary) }));
+        update(problem.key, ({ passes }) => ({ passes: withTrace(passes.filter(isCurrent), summary) }));
       }
       if (isServedSuccess(summary)) addSuccess(trace);
       noteFirstStart(firstStarts, summary);
@@ -67,12 +69,26 @@ function withTrace(tallies: readonly Tally[], summary: TraceSummary): Tally[] {
   // A copy does not keep the long texts alive of which the summary has parts.
   const latest =
     equal !== undefined && newestFirst(equal.summary, summary) < 0 ? equal.summary : structuredClone(summary);
-  const all = [{ summary: latest, count: 1 + (equal?.count ?? 0) }, ...tallies.filter((each) => each !== equal)];
+  const firstMs = Math.min(summary.startMs ?? Infinity, equal?.firstMs ?? Infinity);
+  const all: Tally[] = [
+    { summary: latest, count: 1 + (equal?.count ?? 0), firstMs },
+    ...tallies.filter((each) => each !== equal),
+  ];
   all.sort((a, b) => newestFirst(a.summary, b.summary));
   if (all.length <= MAX_REQUESTS) return all;
-  const oldest = all.pop()!;
-  const heir = all.findLast((each) => hasSite(each, oldest.summary)) ?? all.at(-1)!;
-  return all.map((each) => (each === heir ? { ...heir, count: heir.count + oldest.count } : each));
+  return withoutOldest(all);
+}
+
+/** Merges the oldest tally whose site has another one into that one. */
+function withoutOldest(tallies: Tally[]): Tally[] {
+  const sites = tallies.map(({ summary }) => siteKeyOf(summary));
+  const shared = sites.findLastIndex((site, n) => sites.indexOf(site) < n);
+  if (shared < 0 && tallies.length <= MAX_SITES) return tallies;
+  const from = shared < 0 ? tallies.length - 1 : shared;
+  const to = shared < 0 ? from - 1 : sites.lastIndexOf(sites[from]!, from - 1);
+  const [oldest, heir] = [tallies[from]!, tallies[to]!];
+  const merged = { ...heir, count: heir.count + oldest.count, firstMs: Math.min(heir.firstMs!, oldest.firstMs!) };
+  return tallies.with(to, merged).toSpliced(from, 1);
 }
 
 function setAsLatest<V>(map: Map<string, V>, key: string, value: V, maxSize: number): void {

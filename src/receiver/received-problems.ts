@@ -4,8 +4,10 @@ import type { ListedProblem, ProblemGroup } from '../span-analysis/lists/problem
 import { sitesOf } from '../span-analysis/lists/problem-sites';
 import { isErrorNote } from '../spans/error-notes';
 import { hasFailed } from '../spans/span-error';
-import type { ReceivedProblems } from './receiving';
+import { LOG_WAIT_MS } from './fix-evidence';
+import type { ReceivedProblem, ReceivedProblems } from './receiving';
 import type { Records } from './records';
+import type { ReceivedGroup } from './trace-index';
 
 interface ProblemReporter {
   /** Reports the problems, unless they are unchanged. */
@@ -15,12 +17,12 @@ interface ProblemReporter {
 }
 
 interface Groups {
-  readonly problems: readonly ProblemGroup[];
+  readonly problems: readonly ReceivedGroup[];
   readonly clientErrors: readonly ProblemGroup[];
 }
 
 const MAX_PROBLEMS = 300;
-const MAX_SITES = 20;
+const MAX_SITES = 40;
 const MIN_INTERVAL_MS = 100;
 /** Under a steady stream of errors, the pause after a report is this many times as long as the report took. */
 const PAUSE_FACTOR = 9;
@@ -29,21 +31,22 @@ export function createProblemReporter(
   groupsOf: () => Groups,
   emit: (problems: ReceivedProblems) => void,
 ): ProblemReporter {
-  let reported = signatureOf([]);
+  let reported = signatureOf([], []);
+  let logTimer: ReturnType<typeof setTimeout> | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let nextAt = 0;
 
   function report(): void {
-    const { problems, clientErrors } = groupsOf();
-    const signature = signatureOf([...problems, ...clientErrors]);
+    const { problems: groups, clientErrors } = groupsOf();
+    const problems = newestOf(groups).map(receivedProblemOf);
+    clearTimeout(logTimer);
+    if (problems.some(awaitsLogs)) logTimer = setTimeout(report, LOG_WAIT_MS / 4);
+    const signature = signatureOf([...groups, ...clientErrors], problems);
     if (signature === reported) return;
     reported = signature;
     emit({
-      problems: newestOf(problems).map((group) => ({
-        ...listedProblem(group),
-        sites: sitesOf(group).slice(0, MAX_SITES),
-      })),
-      omitted: Math.max(0, problems.length - MAX_PROBLEMS),
+      problems,
+      omitted: Math.max(0, groups.length - MAX_PROBLEMS),
       clientErrors: newestOf(clientErrors).map(listedProblem),
     });
   }
@@ -66,13 +69,28 @@ export function createProblemReporter(
   };
 }
 
-function newestOf(groups: readonly ProblemGroup[]): ProblemGroup[] {
+function newestOf<T extends ProblemGroup>(groups: readonly T[]): T[] {
   return groups.toSorted((a, b) => newestFirst(a.last, b.last)).slice(0, MAX_PROBLEMS);
 }
 
-function signatureOf(problems: readonly ListedProblem[]): string {
-  return JSON.stringify(
-    problems.map(({ problem, count, keptCount, okSince, last }) => [
+function receivedProblemOf(group: ReceivedGroup): ReceivedProblem {
+  const all = sitesOf(group);
+  // An error without frames cannot pass.
+  const canPass = group.problem.category === 'loop' || all.some(({ recorded }) => recorded?.frames.length);
+  const sites = all.slice(0, MAX_SITES).map((site) => {
+    const { recorded, count, last, processes } = site;
+    return { recorded, count, last, processes, evidence: canPass ? group.evidenceOf(site) : undefined };
+  });
+  return { ...listedProblem(group), sites, omitsSites: all.length > MAX_SITES };
+}
+
+function awaitsLogs({ sites }: ReceivedProblem): boolean {
+  return sites.some(({ evidence }) => evidence?.repeats.some((repeat) => repeat.awaitsLogs));
+}
+
+function signatureOf(groups: readonly ListedProblem[], problems: readonly ReceivedProblem[]): string {
+  return JSON.stringify([
+    groups.map(({ problem, count, keptCount, okSince, last }) => [
       problem.key,
       count,
       keptCount,
@@ -80,5 +98,6 @@ function signatureOf(problems: readonly ListedProblem[]): string {
       last.trace,
       last.spans,
     ]),
-  );
+    problems.map(({ sites }) => sites.map(({ evidence }) => evidence)),
+  ]);
 }

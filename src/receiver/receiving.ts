@@ -9,6 +9,7 @@ import type { PackedExplained } from '../span-analysis/packed';
 import type { TraceSummary } from '../trace/span-report/explanation';
 import type { OverlapLine, Overlaps } from '../trace/span-report/overlaps';
 import type { TraceHeader } from '../trace/trace';
+import type { FailedOperation } from './operation-runs';
 
 /** Requests from the host. The receiver runs in a worker thread, so that the editor stays responsive under any load. */
 export type ReceiverRequest =
@@ -65,6 +66,8 @@ export type ReceiverEvent =
 export interface ReceivedTrace extends TraceSummary {
   /** Start time in milliseconds since 1970. */
   readonly startMs?: number | undefined;
+  /** The operation of `problem.originId`. */
+  readonly failedOperation?: FailedOperation | undefined;
 }
 
 /** Each list is in the order of the last occurrences, newest first, and omits the traces of hidden routes. */
@@ -76,7 +79,38 @@ export interface ReceivedProblems {
 }
 
 export interface ReceivedProblem extends ListedProblem {
-  readonly sites: readonly ProblemSite[];
+  readonly sites: readonly ReceivedSite[];
+  /** True if `sites` lacks older ones. */
+  readonly omitsSites: boolean;
+}
+
+export interface ReceivedSite extends Omit<ProblemSite, 'occurrences'> {
+  /** Undefined if no success can show a fix. */
+  readonly evidence: FixEvidence | undefined;
+}
+
+/** The runs of the operation that has failed at a site. All times are milliseconds since 1970. */
+export interface FixEvidence {
+  readonly operation: Pick<FailedOperation, 'service' | 'label'>;
+  readonly firstFailureMs: number;
+  /** For each process: its last failure, and its first known span. */
+  readonly failures: readonly { readonly process: string; readonly lastMs: number; readonly activeMs: number }[];
+  readonly repeats: readonly RepeatedRequest[];
+}
+
+/** A method and a URL for which the operation has both failed and succeeded. A time that does not exist is infinite. */
+export interface RepeatedRequest {
+  readonly line: string;
+  readonly lastFailureMs: number;
+  readonly firstSuccessMs: number;
+  /** The last success in a request that has succeeded too. */
+  readonly lastProofMs: number;
+  /** The processes in which the operation has succeeded. */
+  readonly processes: readonly string[];
+  /** The first dropped request in which the operation may have succeeded. */
+  readonly firstDroppedMs: number;
+  /** True if a success does not count yet, because a log record with the error may still arrive. */
+  readonly awaitsLogs: boolean;
 }
 
 export type Route = Pick<TraceSummary, 'service' | 'name'>;
@@ -104,7 +138,7 @@ export interface ExportedTraces {
 
 /** The traces that are offered above the diagram. */
 export interface TraceChoices {
-  /** The newest traces, then the selected one with its neighbours in the same order. */
+  /** The newest traces, then the selected one with its neighbours in the same order. Polls come after all others. */
   readonly traces: readonly ReceivedTrace[];
   /** The id of the selected trace. */
   readonly shown: string | undefined;

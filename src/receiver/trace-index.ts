@@ -3,6 +3,7 @@ import { runToEnd } from '../base/job';
 import { analyzeSpans } from '../span-analysis/analyze';
 import { groupByProblem } from '../span-analysis/lists/problem-groups';
 import type { DroppedTraces, ProblemGroup, Tally } from '../span-analysis/lists/problem-groups';
+import type { ProblemSite } from '../span-analysis/lists/problem-sites';
 import { routeKey, withSlowProblems } from '../span-analysis/lists/slow-requests';
 import { comparedTraceOf } from '../span-analysis/lists/trace-comparison';
 import type { ComparedTrace } from '../span-analysis/lists/trace-comparison';
@@ -15,11 +16,14 @@ import type { LinkedTraces } from '../spans/linked-traces';
 import type { Log, Origin, Span } from '../spans/span';
 import { groupTraces, rootOf } from '../spans/trace-groups';
 import { droppedLabel } from './dropped';
+import { createEvidenceCollector } from './fix-evidence';
+import type { EvidenceCollector } from './fix-evidence';
 import { createHistory } from './history';
 import type { History } from './history';
 import { createHousekeepingTest } from './housekeeping';
+import { failedOperationOf } from './operation-runs';
 import type { Pauses } from './pauses';
-import type { ListQuery, ReceivedTrace, Route, TraceChoices } from './receiving';
+import type { FixEvidence, ListQuery, ReceivedTrace, Route, TraceChoices } from './receiving';
 import { isHealthCheck } from './routes';
 import type { BufferedTrace, TraceBuffer } from './trace-buffer';
 
@@ -37,11 +41,17 @@ export interface IndexedTrace {
   searchText(): string;
 }
 
+export interface ReceivedGroup extends ProblemGroup {
+  evidenceOf(site: ProblemSite): FixEvidence | undefined;
+}
+
 export interface TraceIndex {
   readonly history: History;
+  readonly evidence: EvidenceCollector;
   /** Marks the order as stale after the buffer has changed. */
   invalidate(): void;
   entryOf(trace: BufferedTrace): IndexedTrace;
+  readonly linkHoleOf: LinkedTraces['holeOf'];
   /** Returns the spans of one trace as a file has them: without duplicates and cycles. */
   spansOf(trace: BufferedTrace): readonly Span[];
   /** All traces that have spans, except for the consumers that are shown with a request. Newest first. */
@@ -49,7 +59,7 @@ export interface TraceIndex {
   /** Includes those of hidden routes. */
   problemGroups(): readonly ProblemGroup[];
   /** Omits the traces of hidden routes. */
-  listedGroups(field: 'problem' | 'clientError'): readonly ProblemGroup[];
+  listedGroups(field: 'problem' | 'clientError'): readonly ReceivedGroup[];
   hide(routes: readonly Route[]): void;
   isHidden(trace: BufferedTrace): boolean;
   /** Returns the newest trace that may take the view, and whether a newer one still waits for its root span. */
@@ -70,6 +80,7 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
   const entries = new WeakMap<BufferedTrace, IndexedTrace & { readonly revision: number }>();
   const cleaned = new WeakMap<BufferedTrace, { readonly revision: number; readonly spans: readonly Span[] }>();
   const history = createHistory();
+  const evidence = createEvidenceCollector();
   let links: LinkedTraces | undefined;
   let ordered: readonly IndexedTrace[] | undefined;
   let hidden: ReadonlySet<string> = new Set();
@@ -100,6 +111,10 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
     const logs = members.flatMap((member) => member.logs);
     const summary = runToEnd(summarizeTrace(spans, { logs }));
     const startMs = start === undefined ? undefined : Number(origin.ns / 1000n) / 1000 + start / 1e6;
+    const { originId, category } = summary.problem ?? {};
+    const failedOperation =
+      originId === undefined ? undefined : failedOperationOf(spans, originId, category === 'error');
+    evidence.noteProcesses(spans);
     let search: string | undefined;
     const entry = {
       trace,
@@ -108,7 +123,7 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
       members,
       spans,
       logs,
-      summary: { ...summary, trace: trace.id, startMs },
+      summary: { ...summary, trace: trace.id, startMs, ...(failedOperation && { failedOperation }) },
       searchText: (): string => (search ??= searchTextOf(summary, spans, logs)),
     };
     entries.set(trace, entry);
@@ -136,10 +151,16 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
 
   return {
     history,
+    evidence,
     invalidate: () => (ordered = links = undefined),
     problemGroups: () => groupByProblem(summariesOf(all()), { dropped: history.problems }),
-    listedGroups: (field) => groupByProblem(summariesOf(all().filter(isListed)), { field, dropped: listedHistory() }),
+    listedGroups(field) {
+      const groups = groupByProblem(summariesOf(all().filter(isListed)), { field, dropped: listedHistory() });
+      const evidenceOf = evidence.among(all());
+      return groups.map((group) => ({ ...group, evidenceOf: (site) => evidenceOf(group, site) }));
+    },
     entryOf,
+    linkHoleOf: (trace) => linksOf().holeOf(trace),
     spansOf,
     all,
     hide: (routes) => (hidden = new Set(routes.map(routeKey))),
@@ -173,7 +194,7 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
       return comparedTraceOf(runToEnd(analyzeSpans(entry.spans, { logs: entry.logs })));
     },
     choices(selected) {
-      const listed = all().filter(isListed);
+      const listed = pollsLast(all()).filter(isListed);
       const entry = selected && entryOf(selected);
       const rank = listed.findIndex(({ trace }) => trace === selected);
       // The neighbours of the selected trace let “Next trace” and “Previous trace” reach every trace.
@@ -189,6 +210,14 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
       };
     },
   };
+}
+
+/** A program that polls a table or a queue can record many traces of one span each second. */
+function pollsLast(entries: readonly IndexedTrace[]): IndexedTrace[] {
+  const isHousekeeping = createHousekeepingTest(entries);
+  const [others, polls]: [IndexedTrace[], IndexedTrace[]] = [[], []];
+  for (const entry of entries) (entry.spans.length === 1 && isHousekeeping(entry) ? polls : others).push(entry);
+  return [...others, ...polls];
 }
 
 function summariesOf(entries: readonly IndexedTrace[]): ReceivedTrace[] {

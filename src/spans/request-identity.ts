@@ -1,4 +1,5 @@
 /** What identifies a request among the others of a recording: its URL, and the process that served it. */
+import { textHash } from '../trace/span-report/event-keys';
 import type { RequestIdentity } from '../trace/span-report/explanation';
 import { textOf } from './attributes';
 import { factsOf } from './facts/read-facts';
@@ -8,14 +9,21 @@ const MAX_URL_CHARS = 2_000;
 
 /** `name` stands for the URL of a root that has none, such as a job. */
 export function requestIdentityOf(root: Span, name: string): RequestIdentity {
-  const { method, path, url } = factsOf(root).http ?? {};
-  const target = path === undefined ? undefined : `${path}${queryStringOf(root, url)}`.slice(0, MAX_URL_CHARS);
   return {
-    line: method === undefined || target === undefined ? name : `${method} ${target}`,
-    method,
+    line: requestLineOf(root) ?? name,
+    method: factsOf(root).http?.method,
     process: processKeyOf(root.process),
     isServed: root.kind === 'server' || root.kind === 'consumer',
   };
+}
+
+/** Returns the method and the URL without its host, if the span has them. */
+export function requestLineOf(span: Span): string | undefined {
+  const { method, path, url } = factsOf(span).http ?? {};
+  if (method === undefined || path === undefined) return undefined;
+  const target = `${path}${queryStringOf(span, url)}`;
+  // The hash tells two long URLs with one start apart.
+  return `${method} ${target.length <= MAX_URL_CHARS ? target : `${target.slice(0, MAX_URL_CHARS)}…${textHash(target, 0)}`}`;
 }
 
 /** Python's `http.target` may lack the query string, which its URL has. */

@@ -97,6 +97,19 @@ test('stays on a request during the housekeeping of its server, unless that fail
   expect(traces.map((each) => shownAfter(each))).toEqual([1, 1, 1, 4]);
 });
 
+test('offers the polls of a server after its requests, unless they fail', () => {
+  const kinds = ['SERVER', 'CLIENT', 'SERVER', 'CLIENT'] as const;
+  shownAfter(...kinds.map((kind, n) => single(n + 1, 7, kind)), single(5, 7, 'CLIENT', true));
+  const { labels } = diagram.feed.run!.info.executions!;
+  expect(labels.slice(1).map((label) => /SERVER|CLIENT/.exec(label)?.[0])).toEqual([
+    'CLIENT',
+    'SERVER',
+    'SERVER',
+    'CLIENT',
+    'CLIENT',
+  ]);
+});
+
 test('stays on a request while another process runs a timer', () => {
   const tick = (n: number): object => single(n, 8, 'INTERNAL');
   expect(shownAfter(tick(30), tick(60), request(70), tick(90))).toBe(70);

@@ -70,8 +70,10 @@ export async function showSearchResult(uri: Uri): Promise<void> {
 /** Parses the results text, in which each file path is followed by lines such as `  12,5:   timeout: 100ms`. */
 function firstHit(found: string, { fsPath }: Uri): Position | undefined {
   const lines = found.split(/\r?\n/);
-  const [, line, column] = /^\s*(\d+),(\d+):/.exec(lines[lines.indexOf(fsPath) + 1] ?? '') ?? [];
-  return lines.includes(fsPath) && line !== undefined ? new Position(Number(line) - 1, Number(column) - 1) : undefined;
+  // On Windows, `fsPath` has a drive letter in lower case, and the results have it in upper case.
+  const heading = lines.indexOf(fsPath.replace(/^[a-z]:/, (drive) => drive.toUpperCase()));
+  const [, line, column] = /^\s*(\d+),(\d+):/.exec(lines[heading + 1] ?? '') ?? [];
+  return heading >= 0 && line !== undefined ? new Position(Number(line) - 1, Number(column) - 1) : undefined;
 }
 
 async function showLine(uri: Uri, selection: Range): Promise<void> {

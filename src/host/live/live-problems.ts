@@ -1,32 +1,36 @@
 /** The problems of the received traces, with their places in the workspace and their states. Independent of VS Code. */
 import type { Uri } from 'vscode';
-import type { ReceivedProblem } from '../../receiver/receiving';
+import type { ReceivedProblem, ReceivedSite } from '../../receiver/receiving';
 import { totalOf } from '../../span-analysis/lists/problem-groups';
 import type { ListedProblem } from '../../span-analysis/lists/problem-groups';
-import { groupByFunction, siteKeyOf } from '../../span-analysis/lists/problem-sites';
-import type { ProblemSite } from '../../span-analysis/lists/problem-sites';
+import { groupByPlace, siteKeyOf } from '../../span-analysis/lists/problem-sites';
 import { mayHaveBody } from '../../span-analysis/lists/problem-text';
 import type { RecordedFrames } from '../../trace/source-location';
 import type { TraceSummary } from '../../trace/span-report/explanation';
 import type { ApplicationFrame } from '../recording/source-search/application-frame';
 import { newSignal } from '../signal';
 import type { Signal } from '../signal';
+import { fixVerdictOf } from './fix-verdict';
+import type { FixVerdict, LastEditBefore } from './fix-verdict';
 import type { LiveFeed } from './live-feed';
 
 export interface LivePlace {
   /** Undefined unless exactly one file of the workspace matches. */
   readonly uri: Uri | undefined;
-  /** The recorded path, and the latest line of its function. */
+  /** The recorded path, and the latest line of the place. */
   readonly path: string;
   readonly line: number;
   readonly count: number;
   readonly last: TraceSummary;
-  /** True if the problem has passed, but the request had a body and so may have had another input. */
+  readonly verdict: FixVerdict;
+  /** True if the place has passed, but the request had a body and so may have had another input. */
   readonly isHint: boolean;
 }
 
 export interface LiveProblem extends ListedProblem {
   readonly state: 'open' | 'passed';
+  /** That of the newest place that has not passed, if there is one. */
+  readonly verdict: FixVerdict;
   /** Newest first. Only an error has places. */
   readonly places: readonly LivePlace[];
 }
@@ -44,8 +48,7 @@ export interface LiveProblems {
 export interface Sources {
   /** Resolves to undefined if no frame is the application's. */
   locate(recorded: RecordedFrames): Promise<Located | undefined>;
-  /** Returns whether one of the files, or by default any source file, changed on disk in a period. */
-  wasEdited(afterMs: number, beforeMs: number, files?: readonly Uri[]): boolean;
+  readonly lastEditBefore: LastEditBefore;
   /** Reads the times at which the files were modified, because a watcher can miss a change. */
   inspect(files: readonly Uri[]): void;
   /** Fires after a change on disk. `moved` means that a file was created or deleted. */
@@ -53,10 +56,12 @@ export interface Sources {
 }
 
 type Located = Pick<ApplicationFrame, 'location' | 'uri' | 'stackFiles'>;
-type LocatedSite = Located & { readonly site: ProblemSite };
+type LocatedSite = Located & { readonly site: ReceivedSite };
 type Feed = Pick<LiveFeed, 'receivedProblems' | 'problemsChanged' | 'traces'>;
 
 const CONCURRENT_SEARCHES = 4;
+/** A checkout or a build changes many files. */
+const EDIT_THROTTLE_MS = 50;
 
 export function createLiveProblems(feed: Feed, sources: Sources, onError: (error: unknown) => void): LiveProblems {
   const changed = newSignal<void>();
@@ -66,6 +71,7 @@ export function createLiveProblems(feed: Feed, sources: Sources, onError: (error
   const located = new Map<string, Located | undefined>();
   const requested = new Set<string>();
   let all: readonly LiveProblem[] = [];
+  let editTimer: ReturnType<typeof setTimeout> | undefined;
 
   function update(): void {
     const { problems } = feed.receivedProblems;
@@ -80,7 +86,7 @@ export function createLiveProblems(feed: Feed, sources: Sources, onError: (error
     changed.fire();
   }
 
-  function locateAll(sites: readonly ProblemSite[]): void {
+  function locateAll(sites: readonly ReceivedSite[]): void {
     const byKey = new Map(
       sites.flatMap((site) => (site.recorded?.frames.length ? [[keyOf(site), site.recorded]] : [])),
     );
@@ -99,31 +105,41 @@ export function createLiveProblems(feed: Feed, sources: Sources, onError: (error
     }
   }
 
-  function liveProblemOf({ sites, ...listed }: ReceivedProblem): LiveProblem {
+  function liveProblemOf({ sites, omitsSites, ...listed }: ReceivedProblem): LiveProblem {
     const found = sites.flatMap((site) => {
       const frame = located.get(keyOf(site));
       return frame === undefined ? [] : [{ ...frame, site }];
     });
-    const functions = groupByFunction(found);
-    const lastMs = listed.last.startMs ?? Infinity;
-    const hasPassed =
-      listed.problem.category === 'loop'
-        ? sources.wasEdited(lastMs, lastOkOf(sites))
-        : functions.length > 0 && functions.every((own) => hasPlacePassed(own, lastMs));
-    return { ...listed, state: hasPassed ? 'passed' : 'open', places: functions.map((own) => placeOf(own, hasPassed)) };
+    const places = groupByPlace(found).map((own) => placeOf(own, verdictOf(own.map(({ site }) => site))));
+    // Each of the other sites may be another bug.
+    const unplaced = sites.filter((site) => located.get(keyOf(site)) === undefined);
+    const verdicts = [...places.map((place) => place.verdict), ...unplaced.map((site) => verdictOf([site]))];
+    const lacksPlace = listed.problem.category === 'error' && places.length === 0;
+    const verdict: FixVerdict = sites.every(dependsOnTiming)
+      ? { kind: 'timing' }
+      : lacksPlace
+        ? { kind: 'no-place' }
+        : (verdicts.find(({ kind }) => kind !== 'passed') ?? { kind: omitsSites ? 'too-many-places' : 'passed' });
+    return { ...listed, state: verdict.kind === 'passed' ? 'passed' : 'open', verdict, places };
   }
 
-  function hasPlacePassed(own: readonly LocatedSite[], lastMs: number): boolean {
-    const files = own.flatMap(({ stackFiles }) => stackFiles);
-    return sources.wasEdited(lastMs, lastOkOf(own.map(({ site }) => site)), files);
+  function verdictOf(sites: readonly ReceivedSite[]): FixVerdict {
+    if (sites.some(dependsOnTiming)) return { kind: 'timing' };
+    const evidence = sites.flatMap((site) => site.evidence ?? []);
+    if (evidence.length < sites.length) return { kind: 'incomplete' };
+    const { request, name } = sites[0]!.last;
+    return fixVerdictOf(evidence, request?.line ?? name, sources.lastEditBefore);
   }
 
   const subscriptions = [
     feed.problemsChanged(update),
     sources.changed((change) => {
       if (change === 'moved') requested.clear();
-      // An edit precedes the request that passes, but its event may arrive later.
-      if (all.some(({ state, okSince }) => state === 'open' && okSince > 0)) update();
+      if (all.length === 0) return;
+      editTimer ??= setTimeout(() => {
+        editTimer = undefined;
+        update();
+      }, EDIT_THROTTLE_MS);
     }),
   ];
 
@@ -139,12 +155,13 @@ export function createLiveProblems(feed: Feed, sources: Sources, onError: (error
       update();
     },
     dispose() {
+      clearTimeout(editTimer);
       for (const subscription of subscriptions) subscription.dispose();
     },
   };
 }
 
-function keyOf({ recorded, last }: ProblemSite): string {
+function keyOf({ recorded, last }: ReceivedSite): string {
   return `${recorded?.service}\n${siteKeyOf(last)}`;
 }
 
@@ -152,13 +169,13 @@ function isAfter(occurrence: TraceSummary, earlier: TraceSummary | undefined): b
   return earlier === undefined || (occurrence.trace !== earlier.trace && !(occurrence.startMs! < earlier.startMs!));
 }
 
-function lastOkOf(sites: readonly ProblemSite[]): number {
-  return Math.max(...sites.map(({ lastOkMs = -Infinity }) => lastOkMs));
+function dependsOnTiming({ last }: ReceivedSite): boolean {
+  return last.problem?.originId === undefined;
 }
 
-function placeOf(own: readonly LocatedSite[], hasPassed: boolean): LivePlace {
+function placeOf(own: readonly LocatedSite[], verdict: FixVerdict): LivePlace {
   const { uri, location, site } = own[0]!;
-  const isHint = hasPassed && mayHaveBody(site.last);
+  const isHint = verdict.kind === 'passed' && mayHaveBody(site.last);
   const count = totalOf(own.map((each) => each.site));
-  return { uri, path: location.path, line: location.line, count, last: site.last, isHint };
+  return { uri, path: location.path, line: location.line, count, last: site.last, verdict, isHint };
 }

@@ -11,7 +11,8 @@ import {
 } from '../../span-analysis/lists/problem-text';
 import type { TraceSummary } from '../../trace/span-report/explanation';
 import { MAX_ROUTES, join, timeOf } from '../recording/trace-items';
-import type { LivePlace } from './live-problems';
+import { fixVerdictText } from './fix-verdict';
+import type { LivePlace, LiveProblem } from './live-problems';
 import type { ProblemNode } from './received-tree';
 
 interface Row {
@@ -25,12 +26,13 @@ const MAX_TOOLTIP_CHARS = 200;
 /** The side bar shows about 32 characters, so the message comes first. */
 export function problemRow(node: ProblemNode): Row & { readonly tooltip: string } {
   const { last, routes, okSince, count, keptCount } = node;
-  const places = 'places' in node ? node.places.map(placeText) : [];
   const hasPassed = 'state' in node && node.state === 'passed';
+  const shown = 'places' in node ? node.places.filter(({ verdict }) => hasPassed || verdict.kind !== 'passed') : [];
+  const places = shown.map(placeText);
   const tooltip = [
     problemTitle(node),
     ...problemFacts(node),
-    ...places,
+    ...('state' in node ? stateLines(node) : []),
     ...(routes.length > 1 ? routes.slice(0, MAX_ROUTES) : []),
     `Last: ${join(timeOf(last), formatDuration(last.us), truncatedLine(last.request?.line ?? last.name, MAX_TOOLTIP_CHARS))}`,
     ...okSinceFacts(node),
@@ -39,7 +41,26 @@ export function problemRow(node: ProblemNode): Row & { readonly tooltip: string 
   const where = places.length === 0 ? routesText(node) : places.join(', ');
   const label = 'state' in node ? problemMessage(node) : clientErrorLabel(node);
   const times = countBadge(node) === undefined ? `${grouped(count)} ×` : undefined;
-  return { label, description: hasPassed ? `${grouped(okSince)} ok` : join(times, where), tooltip: tooltip.join('\n') };
+  const messages = node.otherErrorCount === 0 ? undefined : countText(node.otherErrorCount + 1, 'message');
+  const isUnproven = 'state' in node && node.verdict.kind === 'succeeded-before' && okSince > 0;
+  const later = isUnproven ? `${grouped(okSince)} ok since` : undefined;
+  const description = hasPassed ? passedText(okSince) : join(times, where, messages, later);
+  return { label, description, tooltip: tooltip.join('\n') };
+}
+
+/** A message that was sent before the last failure can pass too, and `okSince` does not count its request. */
+function passedText(okSince: number): string {
+  return `${grouped(Math.max(1, okSince))} ok`;
+}
+
+/** Returns the places, and why the problem is open. Several places pass separately, so each has its own reason. */
+function stateLines({ places, verdict }: LiveProblem): string[] {
+  const reason = fixVerdictText(verdict);
+  if (reason === undefined) return places.map(placeText);
+  const lines = places.map(
+    (place) => `${placeText(place)}: ${fixVerdictText(place.verdict) ?? 'Passed after an edit.'}`,
+  );
+  return places.some((place) => place.verdict.kind === verdict.kind) ? lines : [...lines, reason];
 }
 
 function clientErrorLabel(node: ProblemNode): string {

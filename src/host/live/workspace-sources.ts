@@ -1,6 +1,7 @@
 /** Locates the frames of live problems in the workspace, and records when its source files change on disk. */
 import { Disposable, workspace } from 'vscode';
 import type { Uri } from 'vscode';
+import { firstWhere } from '../../base/structures/binary-search';
 import { newSignal } from '../signal';
 import type { Sources } from './live-problems';
 
@@ -11,34 +12,33 @@ interface WorkspaceSources extends Sources, Disposable {
 
 const SOURCE_FILE =
   /\.(?:[cm]?[jt]sx?|vue|svelte|astro|py|java|kts?|scala|groovy|clj|go|cs|cshtml|razor|fs|vb|rb|erb|php|rs|exs?|erl|swift|dart|c|cc|cpp|h|hpp|lua|sql|prisma|graphql)$/i;
-const FOREIGN_FOLDER = /\/(?:node_modules|site-packages|\.git)\//;
-const MAX_FILES = 5_000;
-const MAX_EDITS_OF_FILE = 200;
+/** A restart often writes to these folders, although no source has changed. */
+const GENERATED_FOLDER = /(?:^|\/)(?:node_modules|site-packages|\.[^/]+|dist|build|out|target|obj|coverage)\//;
+const MAX_EDITS = 100_000;
 
 export function createWorkspaceSources(): WorkspaceSources {
   const changed = newSignal<'edited' | 'moved'>();
-  /** The times of the changes of each file. The file that changed last is last. */
-  const edits = new Map<string, readonly number[]>();
+  /** The times of the changes, in ascending order. */
+  const edits: number[] = [];
+  const countBefore = (ms: number): number => firstWhere(0, edits.length, (n) => edits[n]! >= ms);
   let watching: Disposable | undefined;
 
-  function record(uri: Uri, ms: number): boolean {
-    const key = uri.toString();
-    const earlier = edits.get(key) ?? [];
-    if (earlier.includes(ms)) return false;
-    edits.delete(key);
-    edits.set(key, [...earlier, ms].slice(-MAX_EDITS_OF_FILE));
-    if (edits.size > MAX_FILES) edits.delete(edits.keys().next().value!);
+  function record(ms: number): boolean {
+    const at = countBefore(ms);
+    if (edits[at] === ms) return false;
+    edits.splice(at, 0, ms);
+    if (edits.length > MAX_EDITS) edits.shift();
     return true;
   }
 
   async function inspect(uri: Uri): Promise<void> {
     const stat = await workspace.fs.stat(uri).then(undefined, () => undefined);
-    if (stat !== undefined && record(uri, stat.mtime)) changed.fire('edited');
+    if (stat !== undefined && record(stat.mtime)) changed.fire('edited');
   }
 
   function onChange(uri: Uri, change: 'edited' | 'moved'): void {
-    if (!SOURCE_FILE.test(uri.path) || FOREIGN_FOLDER.test(uri.path)) return;
-    record(uri, Date.now());
+    if (!SOURCE_FILE.test(uri.path) || GENERATED_FOLDER.test(workspace.asRelativePath(uri, false))) return;
+    record(Date.now());
     changed.fire(change);
     // The event may arrive after the program has reloaded the file and responded.
     void inspect(uri);
@@ -52,10 +52,7 @@ export function createWorkspaceSources(): WorkspaceSources {
       // A source map can give the frame of a library a path that looks like the application's.
       return frame?.isMatch === true || workspace.workspaceFolders === undefined ? frame : undefined;
     },
-    wasEdited(afterMs, beforeMs, files) {
-      const times = files?.map((uri) => edits.get(uri.toString()) ?? []) ?? [...edits.values()];
-      return times.some((own) => own.some((ms) => ms > afterMs && ms < beforeMs));
-    },
+    lastEditBefore: (ms) => edits[countBefore(ms) - 1] ?? -Infinity,
     watch() {
       if (watching !== undefined) return;
       const watcher = workspace.createFileSystemWatcher('**/*');

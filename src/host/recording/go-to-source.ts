@@ -4,6 +4,8 @@ import type { QuickPickItem, Uri } from 'vscode';
 import type { PlainObject, Trace } from '../../trace/trace';
 import { spanAtEvent } from '../../trace/span-report/event-span';
 import { explainedOf } from '../../trace/span-report/explained';
+import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
+import type { SpanTable } from '../../trace/span-report/explanation';
 import { spanFrames } from '../../trace/span-report/span-source';
 import { locationsIn } from '../../trace/stacks/recorded-locations';
 import { clusterLogsOf } from '../../trace/cluster/report';
@@ -102,7 +104,7 @@ async function openLocated(
 ): Promise<boolean> {
   const problem = trace && explainedOf(trace)?.explanation.summary.problem;
   const open = (uri: Uri): Thenable<unknown> => {
-    const line = Math.max(0, followedLine(problem?.key, uri, location.line) - 1);
+    const line = Math.max(0, followedLine(problem, uri, location.line) - 1);
     return window.showTextDocument(uri, { viewColumn: ViewColumn.Beside, selection: new Range(line, 0, line, 0) });
   };
   if (files.length === 0) return false;
@@ -123,6 +125,10 @@ async function openLocated(
 function framesAt(trace: Trace, event: number): RecordedFrames {
   const explained = explainedOf(trace);
   const span = explained === undefined ? -1 : spanAtEvent(trace, explained.explanation, event);
+  const server = span < 0 ? -1 : failedServerOf(explained!.explanation.spans, span);
+  const ofServer = server < 0 ? undefined : spanFrames(explained!, server);
+  // A call and its server span are one step, whose event may be at either end.
+  if (ofServer !== undefined && firstOutsideLibraries(ofServer.frames) !== undefined) return ofServer;
   const ofSpan = span < 0 ? [] : spanFrames(explained!, span).frames;
   const frames: RecordedLocation[] = [];
   for (let at = event, steps = 0; at >= 0 && steps < 4; at = trace.cause[at]!, steps++) {
@@ -132,6 +138,20 @@ function framesAt(trace: Trace, event: number): RecordedFrames {
     if (span >= 0 || firstOutsideLibraries(frames) !== undefined) break;
   }
   return { frames, ...servicesAt(trace, event) };
+}
+
+/** Returns the server span of a failed call if that has failed too, or -1. A library's span may wrap the call. */
+function failedServerOf({ parent, role, flags }: SpanTable, call: number): number {
+  const isFailed = (span: number, wanted: number): boolean =>
+    role[span] === wanted && (flags[span]! & SPAN_FLAG.failed) !== 0;
+  let span = call;
+  while (isFailed(span, SPAN_ROLE.client)) {
+    const outer = span;
+    span = parent.findLastIndex(
+      (of, child) => of === outer && (isFailed(child, SPAN_ROLE.server) || isFailed(child, SPAN_ROLE.client)),
+    );
+  }
+  return span === call ? -1 : span;
 }
 
 /** Without spans, the nodes are the services. */

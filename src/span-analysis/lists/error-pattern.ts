@@ -36,7 +36,7 @@ export function hasMessage(error: SpanError): boolean {
   return message !== '' && message !== error.status && message !== error.type;
 }
 
-/** Returns a type such as `ECONNRESET` or `TypeError`, without its package. A bare number is no name. */
+/** Returns a type such as `ECONNRESET` or `TypeError`, without its package. A bare number is no name, but `22P02` is. */
 export function typeName(error: SpanError | undefined): string | undefined {
-  return /[a-z_][\w$]*$/i.exec(error?.type?.slice(-100) ?? '')?.[0];
+  return /\d*[a-z_][\w$]*$/i.exec(error?.type?.slice(-100) ?? '')?.[0];
 }

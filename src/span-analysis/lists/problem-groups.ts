@@ -1,14 +1,18 @@
 /** Groups traces by their problem, for the side bar, the list of a file and `faultline explain`. */
 import { firstWhere } from '../../base/structures/binary-search';
 import { addTo } from '../../base/structures/collections';
-import type { TraceProblem, TraceSummary } from '../../trace/span-report/explanation';
+import type { SpanError, TraceProblem, TraceSummary } from '../../trace/span-report/explanation';
 import { qualifiedName } from '../../trace/span-report/text';
+import { ANY_PROBLEM, connectKeys } from './problem-keys';
+import type { ProblemKeys } from './problem-keys';
 import { worstFirst } from './worst-first';
 
 /** A trace that stands for `count` traces. It is the latest of them. */
 export interface Tally {
   readonly summary: TraceSummary;
   readonly count: number;
+  /** The start of the earliest of several traces. */
+  readonly firstMs?: number;
 }
 
 /** What the receiver remembers of the traces that it has dropped, for one problem. */
@@ -19,8 +23,11 @@ export interface DroppedTraces {
 
 /** A group without its traces, which is small enough to send with each update of a list. */
 export interface ListedProblem {
-  /** The problem as the worst trace has it. */
+  /** The problem as the worst trace has it, with the key of the first occurrence. */
   readonly problem: TraceProblem;
+  /** The latest errors whose messages differ from that of `problem` and from each other, and the number of all such. */
+  readonly otherErrors: readonly SpanError[];
+  readonly otherErrorCount: number;
   /** The requests of the traces, such as `shop POST /orders`. */
   readonly routes: readonly string[];
   /** A dropped trace only if all are dropped. */
@@ -36,6 +43,8 @@ export interface ListedProblem {
 }
 
 export interface ProblemGroup extends ListedProblem {
+  /** The keys of all occurrences, including their `throwKeys`. */
+  readonly keys: ReadonlySet<string>;
   /** The kept traces, worst first. */
   readonly traces: readonly TraceSummary[];
   /** Including the dropped ones, newest first. */
@@ -52,42 +61,93 @@ interface GroupOptions {
 }
 
 const NOTHING_DROPPED: DroppedTraces = { occurrences: [], passes: [] };
+const MAX_OTHER_ERRORS = 4;
 
 /** Returns the groups in the order of their worst traces. Traces without a problem are in no group. */
 export function groupByProblem(
   summaries: readonly TraceSummary[],
   { field = 'problem', dropped }: GroupOptions = {},
 ): ProblemGroup[] {
+  const groupKeyOf = connectProblems(summaries, dropped);
   const byKey = new Map<string, TraceSummary[]>();
-  for (const [key, { occurrences }] of dropped ?? []) if (occurrences[0]?.summary[field]) byKey.set(key, []);
-  for (const summary of summaries) if (summary[field] !== undefined) addTo(byKey, summary[field].key, summary);
-  const earlierOccurrences = [...byKey.keys()].flatMap((key) => dropped?.get(key)?.occurrences ?? []);
+  const droppedByKey = new Map<string, [key: string, traces: DroppedTraces][]>();
+  for (const entry of dropped ?? []) {
+    if (!entry[1].occurrences[0]?.summary[field]) continue;
+    byKey.set(groupKeyOf(entry[0]), []);
+    addTo(droppedByKey, groupKeyOf(entry[0]), entry);
+  }
+  for (const summary of summaries)
+    if (summary[field] !== undefined) addTo(byKey, groupKeyOf(summary[field].key), summary);
+  const earlierOccurrences = [...droppedByKey.values()].flat().flatMap(([, { occurrences }]) => occurrences);
   const affected = [...[...byKey.values()].flat(), ...earlierOccurrences.map(({ summary }) => summary)];
   const successes = successesByRequest(summaries, new Set(affected.map(({ request }) => request?.line)));
-  const groupOf = ([key, traces]: [string, TraceSummary[]]): ProblemGroup => {
-    const earlier = dropped?.get(key) ?? NOTHING_DROPPED;
+  const groupOf = ([groupKey, traces]: [string, TraceSummary[]]): ProblemGroup => {
+    const histories = droppedByKey.get(groupKey) ?? [];
+    const earlier = histories.map(([, each]) => each).reduce(joinDropped, NOTHING_DROPPED);
     const occurrences = [...traces.map(once), ...earlier.occurrences].sort((a, b) => newestFirst(a.summary, b.summary));
+    const problems = occurrences.map(({ summary }) => summary[field]!);
+    const keys = keysOfAll(problems);
     const last = occurrences[0]!.summary;
     const worst = traces.sort(worstFirst)[0] ?? last;
     const requests = new Set(occurrences.map(({ summary }) => requestKeyOf(summary)));
-    const repeats = [...requests].flatMap((request) => successes.get(request) ?? []);
+    const repeats = [...requests]
+      .flatMap((request) => successes.get(request) ?? [])
+      .filter((summary) => lacksProblem(summary, keys));
+    const isLater = (summary: TraceSummary): boolean => newestFirst(summary, last) < 0;
     const passes = [
-      ...repeats.filter((summary) => isPassAfter(last, summary, key)).map(once),
-      ...earlier.passes.filter(({ summary }) => isPassAfter(last, summary, key)),
+      ...repeats.filter(isLater).map(once),
+      ...earlier.passes.filter(({ summary }) => isLater(summary) && lacksProblem(summary, keys)),
     ];
     const routes = routesOf([...traces, ...earlier.occurrences.map(({ summary }) => summary)]);
     const counts = { count: totalOf(occurrences), keptCount: traces.length, okSince: totalOf(passes) };
-    const okBetween = longestRunBetween(
-      occurrences,
-      repeats.filter((summary) => lacksProblem(summary, key)),
-    );
-    return { problem: worst[field]!, routes, worst, last, ...counts, okBetween, traces, occurrences, passes };
+    const okBetween = longestRunBetween(occurrences, repeats);
+    // A dismissal and the history refer to this key, so it must not change with a new message.
+    const problem = { ...worst[field]!, key: histories[0]?.[0] ?? problems.at(-1)!.key };
+    const others = otherErrorsOf(worst[field]!, problems);
+    return { problem, ...others, keys, routes, worst, last, ...counts, okBetween, traces, occurrences, passes };
   };
   return Array.from(byKey, groupOf).sort((a, b) => worstFirst(a.worst, b.worst));
 }
 
+/** Returns a function whose result is equal for the keys of one group. */
+export function connectProblems(
+  summaries: readonly TraceSummary[],
+  dropped: GroupOptions['dropped'],
+): (key: string) => string {
+  const problems: ProblemKeys[] = [];
+  for (const { problem } of summaries) if (problem?.throwKeys?.length) problems.push(problem);
+  for (const [key, { occurrences }] of dropped ?? [])
+    for (const { problem } of occurrences.map(({ summary }) => summary))
+      if (problem !== undefined) problems.push({ key, throwKeys: [problem.key, ...(problem.throwKeys ?? [])] });
+  return connectKeys(problems);
+}
+
+function joinDropped(a: DroppedTraces, b: DroppedTraces): DroppedTraces {
+  return { occurrences: [...a.occurrences, ...b.occurrences], passes: [...a.passes, ...b.passes] };
+}
+
+function keysOfAll(problems: readonly TraceProblem[]): Set<string> {
+  const keys = new Set<string>();
+  for (const { key, throwKeys } of problems) {
+    keys.add(key);
+    for (const each of throwKeys ?? []) keys.add(each);
+  }
+  return keys;
+}
+
+function otherErrorsOf(
+  shown: TraceProblem,
+  problems: readonly TraceProblem[],
+): Pick<ListedProblem, 'otherErrors' | 'otherErrorCount'> {
+  const errors = new Map<string, SpanError>();
+  for (const { key, error } of problems) if (key !== shown.key && !errors.has(key)) errors.set(key, error!);
+  return { otherErrors: [...errors.values()].slice(0, MAX_OTHER_ERRORS), otherErrorCount: errors.size };
+}
+
 export function listedProblem({
   problem,
+  otherErrors,
+  otherErrorCount,
   routes,
   worst,
   last,
@@ -96,7 +156,7 @@ export function listedProblem({
   okSince,
   okBetween,
 }: ProblemGroup): ListedProblem {
-  return { problem, routes, worst, last, count, keptCount, okSince, okBetween };
+  return { problem, otherErrors, otherErrorCount, routes, worst, last, count, keptCount, okSince, okBetween };
 }
 
 /** Returns a key that is equal for requests to one service with the same method and URL. */
@@ -116,12 +176,10 @@ export function totalOf(tallies: readonly Pick<Tally, 'count'>[]): number {
   return tallies.reduce((sum, { count }) => sum + count, 0);
 }
 
-function isPassAfter(last: TraceSummary, success: TraceSummary, key: string): boolean {
-  return newestFirst(success, last) < 0 && lacksProblem(success, key);
-}
-
-function lacksProblem({ problem }: TraceSummary, key: string): boolean {
-  return problem?.key !== key && problem?.furtherKeys?.includes(key) !== true;
+/** `keys` are those of a group. */
+export function lacksProblem({ problem }: TraceSummary, keys: ReadonlySet<string>): boolean {
+  const isOwn = (key: string): boolean => key === ANY_PROBLEM || keys.has(key);
+  return problem === undefined || !(isOwn(problem.key) || problem.furtherKeys?.some(isOwn));
 }
 
 /** `occurrences` are newest first. One that stands for dropped traces hides their times, so only later runs count. */

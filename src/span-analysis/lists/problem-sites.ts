@@ -5,6 +5,7 @@ import type { RecordedFrames, RecordedLocation } from '../../trace/source-locati
 import type { TraceSummary } from '../../trace/span-report/explanation';
 import { requestKeyOf, totalOf } from './problem-groups';
 import type { ProblemGroup, Tally } from './problem-groups';
+import { isAnonymous } from './problem-keys';
 
 /** The occurrences of a problem that have the same frames. */
 export interface ProblemSite {
@@ -12,52 +13,69 @@ export interface ProblemSite {
   readonly recorded: RecordedFrames | undefined;
   readonly count: number;
   readonly last: TraceSummary;
-  /** The start of the latest request that `okSince` counts, and that repeats one of these occurrences. */
-  readonly lastOkMs: number | undefined;
+  /** Newest first. */
+  readonly occurrences: readonly Tally[];
+  /** The processes that have reported these frames. */
+  readonly processes: readonly string[];
 }
 
 /** A site with the application's frame among its frames. */
 interface LocatedSite {
-  readonly site: ProblemSite;
+  readonly site: Pick<ProblemSite, 'last' | 'processes'>;
   readonly location: RecordedLocation;
 }
 
-const ANONYMOUS = /^$|<(?:anonymous|lambda)>|\{closure/;
+const siteKeys = new WeakMap<readonly RecordedLocation[], string>();
 
 /** Returns the sites, newest first. */
-export function sitesOf({ occurrences, passes }: ProblemGroup): ProblemSite[] {
+export function sitesOf(group: ProblemGroup): ProblemSite[] {
   const bySite = new Map<string, Tally[]>();
-  for (const occurrence of occurrences) addTo(bySite, siteKeyOf(occurrence.summary), occurrence);
-  const lastOk = new Map<string, number>();
-  for (const { summary } of passes)
-    lastOk.set(requestKeyOf(summary), Math.max(summary.startMs ?? 0, lastOk.get(requestKeyOf(summary)) ?? 0));
-  return Array.from(bySite.values(), (equal) => {
-    const last = equal[0]!.summary;
-    const lastOkMs = equal.reduce((max, { summary }) => Math.max(max, lastOk.get(requestKeyOf(summary)) ?? 0), 0);
-    return { recorded: last.problem?.recorded, count: totalOf(equal), last, lastOkMs: lastOkMs || undefined };
+  for (const occurrence of group.occurrences) addTo(bySite, siteKeyOf(occurrence.summary), occurrence);
+  return Array.from(bySite.values(), (occurrences) => {
+    const last = occurrences[0]!.summary;
+    const processes = [...new Set(occurrences.map(({ summary }) => summary.request?.process ?? ''))];
+    return { recorded: last.problem?.recorded, count: totalOf(occurrences), last, occurrences, processes };
   });
 }
 
 /** The frames of libraries differ between the occurrences of one error, for example with the depth of a router. */
 export function siteKeyOf({ problem }: TraceSummary): string {
-  const frames = problem?.recorded?.frames ?? [];
+  const frames = problem?.recorded?.frames;
+  if (frames === undefined) return '';
+  if (!siteKeys.has(frames)) siteKeys.set(frames, keyOfFrames(frames));
+  return siteKeys.get(frames)!;
+}
+
+function keyOfFrames(frames: readonly RecordedLocation[]): string {
   const own = frames.filter(({ isLibrary }) => isLibrary !== true);
   return (own.length > 0 ? own : frames.slice(0, 1)).map(({ path, line }) => `${path}:${line}`).join('\n');
 }
 
-/** Groups sites, which are newest first, by their function. The first site of a group has the function's latest line. */
-export function groupByFunction<T extends LocatedSite>(sites: readonly T[]): T[][] {
-  const groups = new Map<string, T[]>();
+/**
+ * Groups sites, which are newest first, into places. A place is one line, together with the lines that it had before
+ * an edit. The first site of a place has its latest line.
+ */
+export function groupByPlace<T extends LocatedSite>(sites: readonly T[]): T[][] {
+  const byLine = new Map<string, T[]>();
+  const byFunction = new Map<string, T[][]>();
   for (const located of sites) {
-    const { path, line, function: name = '' } = located.location;
+    const { location, site } = located;
+    const ofLine = JSON.stringify([location.path, location.line]);
     // The handlers of two routes in one file often have no names.
-    const ofFunction = JSON.stringify([path, ANONYMOUS.test(name) ? located.site.last.name : name]);
-    const ofLine = JSON.stringify([path, line]);
-    const group = groups.get(ofFunction) ?? groups.get(ofLine) ?? [];
-    if (group.push(located) === 1) groups.set(ofLine, group);
-    groups.set(ofFunction, group);
+    const name = isAnonymous(location) ? site.last.name : location.function;
+    const ofFunction = JSON.stringify([location.path, name, site.last.problem?.key]);
+    const candidates = byFunction.get(ofFunction) ?? [];
+    const mayBeEarlierLine = (place: readonly T[]): boolean => place.every((other) => mayHaveMoved(site, other.site));
+    const place = byLine.get(ofLine) ?? candidates.find(mayBeEarlierLine) ?? [];
+    if (place.push(located) === 1) byLine.set(ofLine, place);
+    if (!candidates.includes(place)) addTo(byFunction, ofFunction, place);
   }
-  return [...new Set(groups.values())];
+  return [...byLine.values()];
+}
+
+/** If one process reports two lines for different requests, its code has the error twice. */
+function mayHaveMoved(a: LocatedSite['site'], b: LocatedSite['site']): boolean {
+  return requestKeyOf(a.last) === requestKeyOf(b.last) || !a.processes.some((each) => b.processes.includes(each));
 }
 
 /** Returns the places of a problem where no workspace can decide, newest first. */
@@ -66,5 +84,5 @@ export function recordedPlacesOf(group: ProblemGroup): RecordedLocation[] {
     const location = firstOutsideLibraries(site.recorded?.frames ?? []);
     return location === undefined ? [] : [{ site, location }];
   });
-  return groupByFunction(located).map(([latest]) => latest!.location);
+  return groupByPlace(located).map(([latest]) => latest!.location);
 }

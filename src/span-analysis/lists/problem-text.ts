@@ -42,15 +42,24 @@ export function problemTitle(listed: ListedProblem): string {
 }
 
 /** Returns the operation and the error of the worst trace, unless the title has them. */
-export function problemFacts({ problem, routes, worst }: ListedProblem): string[] {
+export function problemFacts(listed: ListedProblem): string[] {
+  const { problem, routes, worst } = listed;
   const { service, name, label = name, error } = problem;
   const isRoute = routes.length === 1 && service === worst.service && name === worst.name;
   const line = error === undefined || hasOnlyStatus(error) ? undefined : shortErrorLine(error);
   return [
     ...(isRoute || label === '' ? [] : [truncatedLine(label, MAX_NAME_CHARS)]),
     ...(line === undefined || problem.kind.endsWith(line) ? [] : [`“${shortReason(line, REASON_LABEL_CHARS)}”`]),
+    ...otherMessageFacts(listed),
     ...slowFacts(problem, worst.us),
   ];
+}
+
+function otherMessageFacts({ otherErrors, otherErrorCount }: ListedProblem): string[] {
+  if (otherErrorCount === 0) return [];
+  const messages = otherErrors.map((error) => `“${shortReason(bareMessage(error), REASON_LABEL_CHARS)}”`);
+  const omitted = otherErrorCount - otherErrors.length;
+  return [`also ${messages.join(', ')}${omitted > 0 ? ` and ${groupedCountText(omitted, 'other message')}` : ''}`];
 }
 
 function slowFacts({ usualUs }: TraceProblem, us: number): string[] {

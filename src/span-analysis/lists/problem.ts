@@ -1,14 +1,17 @@
 /** The problem of a trace: the cause of its first finding, with a key that all traces with that cause share. */
+import { memoize } from '../../base/structures/memoize';
+import type { RecordedFrames } from '../../trace/source-location';
 import type { SpanDetail } from '../../trace/span-report/explained';
 import { SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { Explanation, Finding, SpanError, TraceProblem } from '../../trace/span-report/explanation';
 import { TRACE_STATUSES, isProblem, presentationOf } from '../../trace/span-report/finding-kinds';
 import { generalLabel, operationName } from '../../trace/span-report/operation';
 import { truncateMiddle } from '../../trace/span-report/short-reason';
-import { findingFrames } from '../../trace/span-report/span-source';
+import { findingFrames, stacksOf } from '../../trace/span-report/span-source';
 import { hasOnlyStatus } from '../../trace/span-report/text';
 import { isRefusal, isRefused } from './client-errors';
 import { errorPattern, hasMessage, typeName } from './error-pattern';
+import { ANY_PROBLEM, throwKeysOf } from './problem-keys';
 
 interface SpanReader {
   readonly errorOf: (span: number) => SpanError;
@@ -32,8 +35,13 @@ export function withProblem(explanation: Explanation, reader: SpanReader): Expla
   // A loop runs in most requests of its route, so it would hide each handled error there.
   const loopsLast = faults.toSorted((a, b) => Number(a.kind === 'repeated') - Number(b.kind === 'repeated'));
   const [first = findings[0], ...further] = loopsLast.slice(0, MAX_FURTHER_FINDINGS);
-  const furtherKeys = further.map((finding) => problemKeyOf(finding, explanation));
-  const problem = first === undefined ? problemOfStatus(explanation) : problemOf(first, explanation, reader);
+  const cached = { errorOf: reader.errorOf, detail: memoize(reader.detail) };
+  const furtherKeys = further.flatMap((finding) => [
+    problemKeyOf(finding, explanation),
+    ...throwKeysOfFinding(finding, explanation, cached),
+  ]);
+  if (loopsLast.length > MAX_FURTHER_FINDINGS) furtherKeys.push(ANY_PROBLEM);
+  const problem = first === undefined ? problemOfStatus(explanation) : problemOf(first, explanation, cached);
   return { ...explanation, summary: { ...summary, problem: { ...problem, furtherKeys } } };
 }
 
@@ -58,12 +66,43 @@ function problemOf(finding: Finding, explanation: Explanation, reader: SpanReade
   const own = errorOfFinding(finding);
   if (own === undefined) {
     const kind = kindText(finding, own) ?? TRACE_STATUSES[explanation.summary.status!].text;
-    return { ...named, kind, category: finding.kind === 'repeated' ? 'loop' : 'other', error: undefined };
+    if (finding.kind !== 'repeated') return { ...named, kind, category: 'other', error: undefined };
+    const originId = reader.detail(handlerOf(finding.spans[0]!, explanation)).id;
+    return { ...named, kind, category: 'loop', error: undefined, originId };
   }
   const lineage = lineageOf(finding.spans[0]!, explanation);
   const error = shortened({ ...own, type: own.type ?? wrappingType(own, lineage.map(reader.errorOf)) });
   const recorded = findingFrames({ explanation, detail: reader.detail }, finding);
-  return { ...named, kind: kindText(finding, error) ?? 'failure', category: 'error', error, recorded };
+  const throwKeys = throwKeysOfFinding(finding, explanation, reader, recorded);
+  const originId = dependsOnTiming(finding) ? undefined : reader.detail(finding.spans[0]!).id;
+  const kind = kindText(finding, error) ?? 'failure';
+  return { ...named, kind, category: 'error', error, recorded, throwKeys, originId };
+}
+
+/** A timeout, a lost connection or a deadlock often ends without a fix. */
+function dependsOnTiming(finding: Finding): boolean {
+  return ('fault' in finding && finding.fault !== undefined) || (finding.kind === 'failure' && finding.timedOut);
+}
+
+function throwKeysOfFinding(
+  finding: Finding,
+  explanation: Explanation,
+  { detail }: SpanReader,
+  recorded?: RecordedFrames,
+): string[] {
+  const error = errorOfFinding(finding);
+  if (error === undefined || !hasMessage(error)) return [];
+  const { spans } = explanation;
+  const span = finding.spans[0]!;
+  const { frames } = recorded ?? findingFrames({ explanation, detail }, finding);
+  const hasStack = (each: number): boolean => stacksOf(detail(each)).length > 0;
+  // The line that started a span or wrote a log record is the same for unrelated errors.
+  if (frames.length === 0 || !lineageOf(span, explanation).some(hasStack)) return [];
+  const callee = finding.caller === undefined ? undefined : spans.texts[spans.callee[span]!];
+  const handler = operationName(spans, handlerOf(span, explanation)).name;
+  // The status of a request is no code of the error that its handler has thrown.
+  const status = finding.caller === undefined ? undefined : error.status;
+  return throwKeysOf({ service: finding.service, callee, error: { ...error, status }, frames, handler });
 }
 
 /** Neither the route nor the line of an error is part of its key, because every edit moves lines. */

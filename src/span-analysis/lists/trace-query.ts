@@ -1,7 +1,7 @@
 /** Answers the queries of a list of traces, for a file and for the receiver. */
 import type { TraceSummary } from '../../trace/span-report/explanation';
 import { worstFirst } from './worst-first';
-import { groupByProblem, listedProblem } from './problem-groups';
+import { connectProblems, groupByProblem, listedProblem } from './problem-groups';
 import type { DroppedTraces, ListedProblem } from './problem-groups';
 import { createTraceFilter } from './trace-search';
 import type { SearchableTrace } from './trace-search';
@@ -44,11 +44,11 @@ export function* queryTraces(
   dropped?: ReadonlyMap<string, DroppedTraces>,
 ): Generator<void, TracePage> {
   const search = createTraceFilter(filter);
+  const hasProblem = problem === undefined ? undefined : problemTest(problem, traces, dropped);
   const found: SearchableTrace[] = [];
   for (const [n, trace] of traces.entries()) {
     if (n % TRACES_PER_SLICE === 0) yield;
-    const own = trace.summary.problem ?? trace.summary.clientError;
-    if ((problem === undefined || own?.key === problem) && search.accepts(trace)) found.push(trace);
+    if (hasProblem?.(trace.summary) !== false && search.accepts(trace)) found.push(trace);
   }
   const exact = new Set(newestFirst ? [] : found.filter(search.hasAsPhrase));
   if (!newestFirst)
@@ -66,6 +66,21 @@ export function* queryTraces(
     total: found.length,
     failedAt: [...found.keys()].filter((position) => found[position]!.summary.failed),
     problems: groups.filter(({ keptCount }) => keptCount > 0).map(listedProblem),
+  };
+}
+
+function problemTest(
+  key: string,
+  traces: readonly SearchableTrace[],
+  dropped: ReadonlyMap<string, DroppedTraces> | undefined,
+): (summary: TraceSummary) => boolean {
+  const groupKeyOf = connectProblems(
+    traces.map(({ summary }) => summary),
+    dropped,
+  );
+  return ({ problem, clientError }) => {
+    const own = problem ?? clientError;
+    return own !== undefined && groupKeyOf(own.key) === groupKeyOf(key);
   };
 }
 

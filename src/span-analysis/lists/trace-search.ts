@@ -1,5 +1,6 @@
 /** Searches a trace by its status, duration, services, span names, attributes, error messages and logs. */
 import { truncatedLine } from '../../base/wording/text';
+import { requestLineOf } from '../../spans/request-identity';
 import type { Attributes, Log, Span } from '../../spans/span';
 import { errorText, logText } from '../../spans/span-error';
 import type { TraceSummary } from '../../trace/span-report/explanation';
@@ -41,6 +42,7 @@ const MAX_CHARS_BEFORE_MATCH = 30;
 /** Returns the distinct texts of a trace, one per line, beginning with its title. An attribute is `name=value`. */
 export function searchTextOf(summary: TraceSummary, spans: readonly Span[], logs: readonly Log[]): string {
   const texts = new Set([[summary.service, summary.name, ...statusTexts(summary)].join(' ')]);
+  texts.add(summary.request?.line ?? '');
   const sdkTexts = new Set<string>();
   const addFields = (fields: Attributes): void => {
     for (const [key, value] of Object.entries(fields)) {
@@ -53,6 +55,8 @@ export function searchTextOf(summary: TraceSummary, spans: readonly Span[], logs
   };
   for (const span of spans) {
     for (const text of [span.process.service, span.name, span.message, errorText(span)]) texts.add(text ?? '');
+    // An SDK may record the path and the query string separately.
+    if (span.kind === 'server') texts.add(requestLineOf(span) ?? '');
     addFields(span.attributes);
   }
   for (const note of [...spans.flatMap(({ notes, errorRecords = [] }) => [...notes, ...errorRecords]), ...logs]) {

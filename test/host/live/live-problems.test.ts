@@ -1,16 +1,16 @@
 /** Tests how the problems of received traces follow an edit, a retry and a dismissal. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Uri } from 'vscode';
 import { createLiveProblems } from '../../../src/host/live/live-problems';
-import type { LiveProblems, Sources } from '../../../src/host/live/live-problems';
+import type { LiveProblems } from '../../../src/host/live/live-problems';
 import { occurrenceRow, problemRow } from '../../../src/host/live/received-rows';
 import { rootsOf } from '../../../src/host/live/received-tree';
-import { newSignal } from '../../../src/host/signal';
 import { receivedDiagram } from '../../receiver/diagram';
 import type { Diagram } from '../../receiver/diagram';
 import { batchOf } from '../../receiver/requests';
 import { servedRequest, startMsOf, times } from '../../span-analysis/lists/traffic';
 import type { Served } from '../../span-analysis/lists/traffic';
+import { fakeSources } from './fake-sources';
+import type { FakeSources } from './fake-sources';
 
 /** A request, or the path of an edited file. */
 type Step = Served | string;
@@ -22,41 +22,24 @@ const thrown = (line: string, frame = 'take (/app/stock.js:10:1)'): Served => ({
 const FAILED = thrown('GET /a?p=1');
 const RETRY: Served = { line: 'GET /a?p=1' };
 const ELSEWHERE = thrown('GET /b', 'reserve (/app/stock.js:30:1)');
+const LOWER = thrown('GET /b', 'take (/app/stock.js:12:1)');
 const LOOP: Served = { ...RETRY, calls: times(12, { sql: 'SELECT * FROM users WHERE id = 1' }) };
 
 let diagram: Diagram;
 let problems: LiveProblems;
-let edits: [path: string, ms: number][];
-let unwatched: typeof edits;
+let sources: FakeSources;
 let count: number;
 
 beforeEach(() => {
   vi.useFakeTimers();
-  [diagram, edits, unwatched, count] = [receivedDiagram(), [], [], 0];
-  const changed = newSignal<'edited'>();
-  const sources: Sources = {
-    changed: changed.on,
-    inspect(files) {
-      const found = unwatched.filter(([path]) => files.some((uri) => uri.path === path));
-      if (found.length === 0) return;
-      edits.push(...found);
-      unwatched = [];
-      queueMicrotask(() => changed.fire('edited'));
-    },
-    async locate({ frames }) {
-      const stackFiles = frames.map(({ path }) => ({ path }) as Uri);
-      return { location: frames[0]!, uri: stackFiles[0], stackFiles };
-    },
-    wasEdited: (afterMs, beforeMs, files) =>
-      edits.some(([path, ms]) => ms > afterMs && ms < beforeMs && (files?.some((uri) => uri.path === path) ?? true)),
-  };
+  [diagram, sources, count] = [receivedDiagram(), fakeSources(), 0];
   problems = createLiveProblems(diagram.feed, sources, (error) => expect.unreachable(String(error)));
 });
 afterEach(() => void vi.useRealTimers());
 
 async function statesAfter(...steps: readonly Step[]): Promise<string[]> {
   for (const step of steps)
-    if (typeof step === 'string') edits.push([step, startMsOf(count++)]);
+    if (typeof step === 'string') sources.edit(startMsOf(count++));
     else diagram.take(batchOf(servedRequest(count++, step)));
   await vi.runAllTimersAsync();
   return problems.all.map(({ state }) => state);
@@ -68,12 +51,13 @@ test.each<[string, Step[], string]>([
   ['a further edit', [FAILED, '/app/stock.js', RETRY, '/app/stock.js'], 'passed'],
   ['a retry alone', [FAILED, RETRY], 'open'],
   ['an edit after the retry', [FAILED, RETRY, '/app/stock.js'], 'open'],
-  ['an edit of another file', [FAILED, '/app/users.js', RETRY], 'open'],
+  ['an edit of another file', [FAILED, '/app/users.js', RETRY], 'passed'],
   ['a request with another URL', [FAILED, '/app/stock.js', { line: 'GET /a?p=2' }], 'open'],
   ['a recurrence', [FAILED, '/app/stock.js', RETRY, FAILED], 'open'],
   ['a retry for one of two places', [FAILED, ELSEWHERE, '/app/stock.js', RETRY], 'open'],
   ['a retry for each place', [FAILED, ELSEWHERE, '/app/stock.js', RETRY, { line: 'GET /b' }], 'passed'],
-  ['a fix of a moved line', [FAILED, thrown('GET /b', 'take (/app/stock.js:12:1)'), '/app/stock.js', RETRY], 'passed'],
+  ['a fix of a moved line', [FAILED, { ...LOWER, pid: 2 }, '/app/stock.js', RETRY], 'passed'],
+  ['a retry for one of two lines of a function', [FAILED, LOWER, '/app/stock.js', RETRY], 'open'],
   ['a fix without a stack', [{ ...RETRY, error: { message: 'no stock' } }, '/app/stock.js', RETRY], 'open'],
   ['any edit, for a loop', [LOOP, '/app/users.js', RETRY], 'passed'],
   ['no edit, for a loop', [LOOP, RETRY], 'open'],
@@ -92,7 +76,7 @@ test.each([
 
 test('an edit counts although the watcher has missed it', async () => {
   await statesAfter(FAILED);
-  unwatched.push(['/app/stock.js', startMsOf(count++)]);
+  sources.editUnwatched('/app/stock.js', startMsOf(count++));
   expect(await statesAfter(RETRY)).toEqual(['passed']);
 });
 

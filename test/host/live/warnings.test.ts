@@ -21,8 +21,14 @@ function problemAt(
   { message = 'no user', trace = 't1', state = 'open', ...rest }: Options = {},
 ): LiveProblem {
   const problem = { key: message, kind: 'TypeError', error: { type: 'TypeError', message } };
-  const last = { trace, startMs: new Date(2027, 0, 8, 21, 25, 34).getTime(), request: { line: 'GET /users?id=7' } };
-  const place = { uri: FILE, path: '/app/a.js', line, count: 1, last, isHint: false, ...rest };
+  const last = {
+    trace,
+    startMs: new Date(2027, 0, 8, 21, 25, 34).getTime(),
+    request: { line: 'GET /users?id=7' },
+    problem,
+  };
+  const verdict = { kind: state === 'passed' ? 'passed' : 'no-edit' };
+  const place = { uri: FILE, path: '/app/a.js', line, count: 1, last, verdict, isHint: false, ...rest };
   return { problem, state, places: [place] } as unknown as LiveProblem;
 }
 
@@ -89,6 +95,18 @@ describe('a warning', () => {
     const passed = [problemAt(1, { state: 'passed' }), problemAt(2, { state: 'passed', isHint: true })];
     expect(await receive(...passed, problemAt(3, { uri: undefined }), problemAt(9), problemAt(0))).toEqual([2]);
     expect([await receive(), warned.isWatching]).toEqual([[], false]);
+  });
+
+  test.each([
+    ['x y a bug c', 4],
+    ['x y a fixed c', 4],
+    ['fixed c', 2],
+  ])('that has passed still leads to its line in “%s”', async (text, line) => {
+    const { file, receive, warned } = fileWith('a bug c');
+    await receive(problemAt(2));
+    file.saved = file.latest = text;
+    expect(await receive(problemAt(2, { state: 'passed' }))).toEqual([]);
+    expect(['no user', 'other'].map((key) => warned.follow({ key }, FILE, 2))).toEqual([line, undefined]);
   });
 
   test('is shown for the 100 newest places', async () => {

@@ -1,8 +1,11 @@
 /** Tests what F12 opens and says: the order of its sources, the files that it skips, and its limits. */
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type { Host } from '../../../src/host/host';
+import type { LiveProblem } from '../../../src/host/live/live-problems';
+import { createWarnedLines } from '../../../src/host/live/warnings/warned-lines';
 import { setWarnedLines } from '../../../src/host/recording/followed-lines';
 import { goToSource } from '../../../src/host/recording/go-to-source';
+import { applicationFrame } from '../../../src/host/recording/source-search/application-frame';
 import { openViews } from '../../../src/host/view/views';
 import type { View } from '../../../src/host/view/views';
 import { explainedOf } from '../../../src/trace/span-report/explained';
@@ -47,23 +50,61 @@ test('opens a recorded location without a search', async () => {
 });
 
 test.each([
-  ['its error', 'no stock', 10, 14],
-  ['another error', 'no user', 10, 10],
-  ['another line', 'no stock', 12, 12],
-])('follows the moved warning only from the trace and the line of that error: %s', async (_, message, line, opened) => {
-  editor.files = new Map([['stock.js', '']]);
-  const diagram = receivedDiagram();
-  const thrown = (text: string, at: number) => ({ error: { message: text, at: [`take (/app/stock.js:${at}:1)`] } });
-  diagram.take(batchOf(servedRequest(0, thrown('no stock', 10))));
-  await diagram.next(traceIdOf(0));
-  const moved = { problem: diagram.feed.receivedProblems.problems[0]!.problem, place: { line: 10 }, line: 13 };
-  setWarnedLines({ of: () => [moved] });
-  onTestFinished(() => setWarnedLines(undefined));
-  diagram.take(batchOf(servedRequest(1, thrown(message, line))));
-  const run = await diagram.next(traceIdOf(1));
-  const { spans, findings } = explainedOf(run.trace)!.explanation;
-  await goToSource({} as Host, { feed: { run } } as View, spans.firstEvent[findings[0]!.spans[0]!]);
-  expect([editor.shown, editor.line]).toEqual([['opened stock.js'], opened]);
+  ['its error', 'no stock', 'take', 10, 14],
+  ['its throw', 'no milk', 'take', 10, 14],
+  ['another error', 'no user', 'find', 10, 10],
+  ['another line', 'no stock', 'take', 12, 12],
+])(
+  'follows the moved warning only from the trace and the line of that error: %s',
+  async (_, message, name, line, opened) => {
+    editor.files = new Map([['stock.js', '']]);
+    const diagram = receivedDiagram();
+    const thrown = (text: string, at: number, where = name) => ({
+      error: { message: text, at: [`${where} (/app/stock.js:${at}:1)`] },
+    });
+    diagram.take(batchOf(servedRequest(0, thrown('no stock', 10, 'take'))));
+    await diagram.next(traceIdOf(0));
+    const { problem, last } = diagram.feed.receivedProblems.problems[0]!;
+    const saved = Array.from({ length: 12 }, (_, n) => `line ${n}`).join('\n');
+    const warned = createWarnedLines({
+      savedText: async () => saved,
+      latestText: async () => `a\nb\nc\nd\n${saved}`,
+      show() {},
+    });
+    const { uri } = (await applicationFrame(problem.recorded!))!;
+    const places = [{ uri, line: 10, last, verdict: { kind: 'no-edit' } }];
+    await warned.setProblems([{ problem, places } as unknown as LiveProblem]);
+    setWarnedLines(warned);
+    onTestFinished(() => setWarnedLines(undefined));
+    diagram.take(batchOf(servedRequest(1, thrown(message, line))));
+    const run = await diagram.next(traceIdOf(1));
+    const { spans, findings } = explainedOf(run.trace)!.explanation;
+    await goToSource({} as Host, { feed: { run } } as View, spans.firstEvent[findings[0]!.spans[0]!]);
+    expect([editor.shown, editor.line]).toEqual([['opened stock.js'], opened]);
+  },
+);
+
+test('opens the error of a server from each event of its failed call', async () => {
+  editor.files = new Map([['pay.js', '']]);
+  const span = (id: number, kind: string, serviceName: string, tags: object = {}): object => ({
+    traceId: 'a'.repeat(32),
+    id: String(id).repeat(16),
+    ...(id > 1 && { parentId: String(id - 1).repeat(16) }),
+    kind,
+    name: 'POST /charge',
+    timestamp: 1.8e15 + id,
+    duration: 20 - 2 * id,
+    localEndpoint: { serviceName },
+    tags: { error: 'declined', ...tags },
+  });
+  const stack = { 'error.stack': 'Error: declined\n    at pay (/app/pay.js:12:3)' };
+  const { trace } = open(
+    JSON.stringify([span(1, 'SERVER', 'shop'), span(2, 'CLIENT', 'shop'), span(3, 'SERVER', 'pay', stack)]),
+  );
+  const { firstEvent, lastEvent } = explainedOf(trace)!.explanation.spans;
+  for (const event of [firstEvent[1], firstEvent[2], lastEvent[2], lastEvent[1]])
+    await goToSource({} as Host, { feed: { run: { trace, info: {} } } } as View, event);
+  expect(editor.shown).toEqual(Array(4).fill('opened pay.js'));
 });
 
 /** Presses F12 on a span of the service “shop”, in a workspace with these files. */

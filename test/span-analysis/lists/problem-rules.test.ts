@@ -3,10 +3,14 @@ import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../../src/base/job';
 import { explanationJson } from '../../../src/span-analysis/json';
-import { errorPattern } from '../../../src/span-analysis/lists/error-pattern';
+import { errorPattern, typeName } from '../../../src/span-analysis/lists/error-pattern';
 import { problemSectionLines } from '../../../src/span-analysis/lists/problem-section';
 import { recordedPlacesOf } from '../../../src/span-analysis/lists/problem-sites';
-import { okSinceFacts, problemMessage } from '../../../src/span-analysis/lists/problem-text';
+import { okSinceFacts, problemMessage, problemText } from '../../../src/span-analysis/lists/problem-text';
+import { queryTraces } from '../../../src/span-analysis/lists/trace-query';
+import { searchTextOf } from '../../../src/span-analysis/lists/trace-search';
+import type { TraceQuery } from '../../../src/span-analysis/lists/trace-query';
+import { errorLine } from '../../../src/trace/span-report/text';
 import { explainedOf } from '../../../src/trace/span-report/explained';
 import { analyzeSpans } from '../../../src/span-analysis/analyze';
 import { fixture, open } from '../../formats/drawn';
@@ -74,7 +78,7 @@ describe('one problem', () => {
   test('has the latest line of each function, on any route', () => {
     const [group, ...others] = problemsOf([
       thrownAt('GET /a', 'take (/app/stock.js:10:1)'),
-      thrownAt('GET /b', 'take (/app/stock.js:12:1)'),
+      { ...thrownAt('GET /b', 'take (/app/stock.js:12:1)'), pid: 2 },
       thrownAt('GET /c', 'get (/app/node_modules/x/i.js:1:1)', 'reserve (/app/stock.js:30:1)'),
       thrownAt('GET /d', '/app/routes.js:3:1'),
       thrownAt('GET /e', '/app/routes.js:7:1'),
@@ -126,6 +130,92 @@ describe('one problem', () => {
     expect(problemsOf([{ calls: LOOP }, hiddenLoop]).map(({ okSince }) => okSince)).toEqual([0, 0]);
   });
 });
+
+function found(requests: readonly Served[], query: Partial<TraceQuery>): number[] {
+  const traces = listed(requests).map(({ summary, spans }) => ({
+    summary,
+    searchText: () => searchTextOf(summary, spans, []),
+  }));
+  return runToEnd(queryTraces(traces, { from: 0, count: 10, ...query }))
+    .traces.map(({ trace }) => Number(trace) - 1)
+    .sort();
+}
+
+describe('errors with different messages', () => {
+  const PROFILE = ['load (/app/users.js:6:9)', 'next (/app/node_modules/router/a.js:1:1)', '/app/routes.js:3:1'];
+  const missing = (name: string, at = PROFILE, line = 'GET /a', type = 'Error'): Served => ({
+    line,
+    error: { type, message: `no profile for ${name}`, at },
+  });
+  const ANNA = missing('anna');
+  const failedCall = (call: Call, message: string): Served => ({
+    calls: [{ ...call, error: { message, at: PROFILE } }],
+  });
+
+  test.each<[string, Served[], number]>([
+    ['one throw', [ANNA, missing('bob')], 1],
+    ['lines that an edit has moved', [ANNA, missing('bob', ['load (/app/users.js:9:9)', '/app/routes.js:5:1'])], 1],
+    ['a middleware of two routes', [ANNA, missing('bob', PROFILE, 'GET /b')], 1],
+    ['a deeper recursion', [ANNA, missing('bob', [PROFILE[0]!, ...PROFILE])], 1],
+    ['a third error that has one’s message', [ANNA, missing('bob', ['/app/b.js:1:1']), missing('bob')], 1],
+    ['two functions', [ANNA, missing('bob', ['save (/app/users.js:6:9)', '/app/routes.js:3:1'])], 2],
+    ['two callers', [ANNA, missing('bob', [PROFILE[0]!, 'admin (/app/routes.js:3:1)'])], 2],
+    [
+      'two handlers without names',
+      [missing('anna', ['/app/a.js:3:1']), missing('bob', ['/app/a.js:7:1'], 'GET /b')],
+      2,
+    ],
+    ['two types', [ANNA, missing('bob', PROFILE, 'GET /a', 'TypeError')], 2],
+    ['two codes', [missing('status 404'), missing('status 502')], 2],
+    ['two codes without digits', [missing('ENOENT'), missing('EACCES')], 2],
+    ['two callees', [failedCall({ sql: 'SELECT 1' }, 'no table'), failedCall({}, 'no rates')], 2],
+    ['only the frames of a library', ['anna', 'bob'].map((name) => missing(name, [PROFILE[1]!])), 2],
+    ['no frames', [missing('anna', []), missing('bob', [])], 2],
+  ])('with %s have %i rows', (_, requests, rows) => {
+    expect([problemsOf(requests).length, problemsOf(requests.toReversed()).length]).toEqual([rows, rows]);
+  });
+
+  test('are listed in their row, whose key stays and finds all their traces', () => {
+    const requests = [ANNA, {}, ...['bob', 'bob', 'cy', 'di', 'ed', 'flo'].map((name) => missing(name))];
+    const [group] = problemsOf([{ ...ANNA, ownMs: 50 }, ...requests.slice(1)]);
+    expect(problemText(group!)).toContain(
+      '“Error: no profile for anna” · also “no profile for flo”, “no profile for ed”, “no profile for di”, “no profile for cy” and 1 other message',
+    );
+    const { key } = problemsOf([ANNA, { ...missing('bob'), ownMs: 50 }])[0]!.problem;
+    expect([key, found(requests, { problem: key })]).toEqual([
+      problemsOf([ANNA])[0]!.problem.key,
+      [0, 2, 3, 4, 5, 6, 7],
+    ]);
+  });
+});
+
+test.each([
+  ['/a?id=1', [0, 2]],
+  ['GET /a?id=1', [0]],
+])('the search for %s finds its requests', (filter, numbers) => {
+  const lines = ['GET /a?id=1', 'GET /a?id=12', 'PUT /a?id=1', 'GET /b?id=1'];
+  expect(
+    found(
+      lines.map((line) => ({ line })),
+      { filter },
+    ),
+  ).toEqual(numbers);
+});
+
+test('two long URLs with one start are different requests', () => {
+  const line = `GET /a?q=${'x'.repeat(3000)}`;
+  const requests = [{ line: `${line}1`, error: { message: 'no page' } }, { line: `${line}2` }, { line: `${line}1` }];
+  expect(problemsOf(requests)[0]!.okSince).toBe(1);
+});
+
+test.each([
+  ['22P02', '22P02'],
+  ['org.postgresql.util.PSQLException', 'PSQLException'],
+  ['23505', undefined],
+])('the type %s is named %s', (type, name) => expect(typeName({ type, message: 'x' })).toBe(name));
+
+test('an error with only a second message has that as its line', () =>
+  expect(errorLine({ type: undefined, message: ':', detail: 'x' })).toBe('x'));
 
 describe('a request with a 4xx status', () => {
   const refused = (type: string, message: string): Served => ({ status: 400, error: { type, message } });

@@ -5,6 +5,7 @@
 
 /** The number of lines on each side that tell equal lines apart. */
 const CONTEXT_LINES = 5;
+const MAX_DISTANCE = 50;
 
 /** Returns the lines without their indentation, because a change of that leaves the statement as it was. */
 export function statementsOf(text: string): string[] {
@@ -33,6 +34,15 @@ export function movedLine(before: readonly string[], line: number, after: readon
   if (best === undefined) return undefined;
   const rivals = old.filter((at) => at !== line && at >= head && at < before.length - tail);
   return rivals.every((rival) => similarity(rival, best) < similarity(line, best)) ? best : undefined;
+}
+
+/** Like `movedLine`, but a line whose text is gone keeps its distance from the nearest line above it that remains. */
+export function nearestLine(before: readonly string[], line: number, after: readonly string[]): number {
+  for (let distance = 0; distance <= Math.min(line, MAX_DISTANCE); distance++) {
+    const moved = movedLine(before, line - distance, after);
+    if (moved !== undefined) return moved + distance;
+  }
+  return line;
 }
 
 function indicesOf(text: string, lines: readonly string[]): number[] {

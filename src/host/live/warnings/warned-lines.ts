@@ -1,7 +1,9 @@
 /** Keeps each place of a live error on its line while its file is edited. Independent of VS Code. */
 import type { Uri } from 'vscode';
+import { haveCommonKey } from '../../../span-analysis/lists/problem-keys';
+import type { ProblemKeys } from '../../../span-analysis/lists/problem-keys';
 import type { LiveProblem } from '../live-problems';
-import { movedLine, statementsOf } from './moved-line';
+import { movedLine, nearestLine, statementsOf } from './moved-line';
 import type { Warning } from './warning-texts';
 
 export interface WarnedLine extends Warning {
@@ -19,6 +21,8 @@ export interface WarnedLines {
   /** Reads a file again after it has changed. */
   refresh(uri: Uri): Promise<void>;
   of(uri: Uri): readonly WarnedLine[];
+  /** Returns the current number of a place's recorded line, even if the place has passed. Both count from 1. */
+  follow(problem: ProblemKeys, uri: Uri, recorded: number): number | undefined;
 }
 
 interface WarnedFiles {
@@ -38,6 +42,8 @@ interface WarnedFile {
   readonly uri: Uri;
   warnings: readonly Warning[];
   anchors: readonly Anchor[];
+  /** The latest text. */
+  statements: readonly string[];
   lines: readonly WarnedLine[];
   /** The updates of one file run in order. */
   queue: Promise<void>;
@@ -65,7 +71,8 @@ export function createWarnedLines(access: WarnedFiles): WarnedLines {
   async function place(file: WarnedFile): Promise<void> {
     const text = file.anchors.length === 0 ? '' : ((await access.latestText(file.uri)) ?? '');
     const [lines, current] = [text.split(/\r\n|[\r\n]/), statementsOf(text)];
-    file.lines = file.anchors.flatMap(({ statements, ...warning }) => {
+    file.statements = current;
+    file.lines = file.anchors.filter(isShown).flatMap(({ statements, ...warning }) => {
       const line = movedLine(statements, warning.place.line - 1, current);
       return line === undefined ? [] : [{ ...warning, line, lineText: lines[line]! }];
     });
@@ -78,7 +85,8 @@ export function createWarnedLines(access: WarnedFiles): WarnedLines {
       for (const warning of warningsOf(problems)) {
         const uri = warning.place.uri!;
         const key = uri.toString();
-        if (!files.has(key)) files.set(key, { uri, warnings: [], anchors: [], lines: [], queue: Promise.resolve() });
+        if (!files.has(key))
+          files.set(key, { uri, warnings: [], anchors: [], statements: [], lines: [], queue: Promise.resolve() });
         byFile.set(key, [...(byFile.get(key) ?? []), warning]);
       }
       const updates = [...byFile].map(async ([key, warnings]) => {
@@ -98,16 +106,26 @@ export function createWarnedLines(access: WarnedFiles): WarnedLines {
       if (file !== undefined) await enqueue(file, place);
     },
     of: (uri) => files.get(uri.toString())?.lines ?? [],
+    follow(problem, uri, recorded) {
+      const file = files.get(uri.toString());
+      const known = file?.anchors.find(
+        ({ place }) => place.line === recorded && haveCommonKey(problem, place.last.problem!),
+      );
+      return known && nearestLine(known.statements, recorded - 1, file!.statements) + 1;
+    },
   };
 }
 
-/** `problems` are newest first, so the oldest lose their warnings. */
+/** `problems` are newest first, so the oldest lose their warnings. A place that has passed is only followed. */
 function warningsOf(problems: readonly LiveProblem[]): Warning[] {
-  return problems
-    .flatMap(({ problem, state, places }) =>
-      places.flatMap((place) => (place.uri && (state === 'open' || place.isHint) ? [{ problem, place }] : [])),
-    )
-    .slice(0, MAX_WARNINGS);
+  const all = problems.flatMap(({ problem, places }) =>
+    places.flatMap((place) => (place.uri ? [{ problem, place }] : [])),
+  );
+  return [all.filter(isShown), all.filter((each) => !isShown(each))].flatMap((part) => part.slice(0, MAX_WARNINGS));
+}
+
+function isShown({ place }: Warning): boolean {
+  return place.verdict.kind !== 'passed' || place.isHint;
 }
 
 /**
@@ -131,6 +149,7 @@ function isUnchanged(before: readonly Warning[], after: readonly Warning[]): boo
     isSamePlace(a, b) &&
     a.place.last.trace === b.place.last.trace &&
     a.place.count === b.place.count &&
+    isShown(a) === isShown(b) &&
     a.place.isHint === b.place.isHint;
   return before.length === after.length && before.every((warning, n) => isEqual(warning, after[n]!));
 }
