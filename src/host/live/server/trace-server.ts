@@ -22,8 +22,8 @@ export class TraceNotFoundError extends ServerError {}
 export const MAX_FOUND = 50;
 const HOUR_MS = 3_600_000;
 const JSON_TYPE = 'application/json';
-/** A response larger than this is assumed to contain spans. */
-const MAX_EMPTY_BYTES = 256 * 1024;
+/** A JSON response with spans has its first one within this many bytes. */
+const SEARCHED_BYTES = 1024 * 1024;
 
 /** Fetches a raw trace, without the server's clock-skew adjustment. The file readers detect its format. */
 export async function fetchTrace(server: TraceServer, id: string, options: FetchOptions = {}): Promise<Uint8Array> {
@@ -124,13 +124,13 @@ async function isTempo(server: TraceServer, options: FetchOptions): Promise<bool
 
 /** A protobuf message can also begin with a line break and a brace, so the first key must follow. */
 export function isJsonResponse(body: Uint8Array): boolean {
-  return /^\s*\{\s*(?:"[\w-]+"\s*:|\}\s*$)/.test(new TextDecoder().decode(body.subarray(0, MAX_EMPTY_BYTES)));
+  return /^\s*\{\s*(?:"[\w-]+"\s*:|\}\s*$)/.test(new TextDecoder().decode(body.subarray(0, SEARCHED_BYTES)));
 }
 
 /** Whether a response contains spans. Tempo returns an empty trace for an unknown id. */
 function hasSpans(body: Uint8Array): boolean {
-  if (body.length > MAX_EMPTY_BYTES) return true;
-  if (isJsonResponse(body)) return /"spans"\s*:\s*\[\s*\{/.test(new TextDecoder().decode(body));
+  if (isJsonResponse(body))
+    return /"spans"\s*:\s*\[\s*\{/.test(new TextDecoder().decode(body.subarray(0, SEARCHED_BYTES)));
   try {
     return spansInProtobuf(body, createOrigin()).next().done !== true;
   } catch {

@@ -315,6 +315,11 @@ test.each([
   await expect(fetchTrace(server, 'f00d'.repeat(4))).rejects.toThrow('has no trace');
 });
 
+test.each(['ok ', '{"status":"ok"}\n'])('takes no long response without spans for a trace: %j', async (text) => {
+  const server = await serve((_path, _request, response) => response.end(text.repeat(100_000)));
+  await expect(fetchTrace(server, ID)).rejects.toThrow('doesn’t respond like Jaeger or Tempo');
+});
+
 test('names a response that breaks off or stalls', async () => {
   const half = (response: ServerResponse, then?: () => void): void =>
     void response.writeHead(200, { 'content-length': 100 }).write('{"data":', then);
