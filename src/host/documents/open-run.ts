@@ -10,6 +10,7 @@ import { scenarioIdOf } from '../bundled-files';
 import { nameOf } from '../files';
 import type { Host } from '../host';
 import { RECORDING_EDITOR, SCENARIO_EDITOR, TRACE_EDITOR, openDiagram } from '../open';
+import { recordingEditorFor } from '../view/editor-ids';
 import type { LiveRun } from '../view/feed';
 import type { View } from '../view/views';
 import { executionInPart, filePartOf, isTogetherReference, relationTo, togetherPartOf } from '../../trace/file-parts';
@@ -24,7 +25,7 @@ export async function openRun(
   location?: RunLocation,
   selection?: RunSelection,
 ): Promise<boolean> {
-  const editor = editorOf(uri);
+  const editor = [...host.views.all].find((view) => showsFile(view, uri))?.viewType ?? editorOf(uri);
   const id = scenarioIdOf(uri);
   // A link to a step shows the whole run, and a scenario that counts as opened has no first visit.
   if (location !== undefined && id !== undefined) host.progress.opened(id);
@@ -41,8 +42,13 @@ export async function openRun(
 }
 
 function editorOf({ path }: Uri): string {
-  if (isScenarioFile(path)) return SCENARIO_EDITOR;
-  return path.endsWith('.trace.jsonl') ? TRACE_EDITOR : RECORDING_EDITOR;
+  return isScenarioFile(path) ? SCENARIO_EDITOR : recordingEditorFor(path);
+}
+
+/** A recording can be open in either of its two editors. */
+function showsFile({ uri: shown, viewType }: View, uri: Uri): boolean {
+  const editors = isScenarioFile(uri.path) ? [SCENARIO_EDITOR] : [TRACE_EDITOR, RECORDING_EDITOR];
+  return shown.toString() === uri.toString() && editors.includes(viewType);
 }
 
 /** Goes to a location in a diagram that is open or opening, once its run has finished. */
@@ -138,9 +144,7 @@ function viewThat(host: Host, uri: Uri, isWanted: (view: View) => boolean): Prom
       resolve(view);
     };
     const check = (): void => {
-      const views = [...host.views.all].filter(
-        (view) => view.uri.toString() === uri.toString() && view.viewType === editorOf(uri) && view.panel.visible,
-      );
+      const views = [...host.views.all].filter((view) => showsFile(view, uri) && view.panel.visible);
       const active = views.find(({ panel }) => panel.active);
       for (const view of active ? [active] : views) {
         const { run } = view.feed;

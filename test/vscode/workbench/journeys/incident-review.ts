@@ -13,7 +13,7 @@ export async function writeIncidentReview(workbench: Workbench): Promise<void> {
   const { page } = workbench;
   await workbench.writeFile(TRACE, readFileSync(join(root, 'test/fixtures/spans/failures.otlp.json'), 'utf8'));
   await workbench.writeFile(REVIEW, '# Outage\n');
-  await workbench.openFile(TRACE, 'faultline.recording');
+  await workbench.openFile(TRACE);
   const view = await workbench.webview('.explanation-view');
   await workbench.execute('faultline.addNote', { event: 2, text: 'This call fails first.' });
   await view.getByRole('button', { name: 'Insert into document' }).click();
