@@ -2,6 +2,7 @@
 import type { FileHead, Format } from './format';
 import { isUnmarkedUtf16 } from './io/binary';
 import { QUICK_BYTES, headOfText } from './io/sniff';
+import { sampleNestedObjects } from './responses/wrapped';
 
 /** A refusal wins over a detection below this likelihood, which only guesses from the wording of a log. */
 const WEAK = 0.8;
@@ -67,7 +68,17 @@ function bestMatch(formats: readonly Format[], head: FileHead): Format | undefin
       likelihood = score;
     }
   }
-  return likelihood < WEAK && isRefused(formats, head) ? undefined : best;
+  const wrapped = likelihood <= WEAK ? wrappedFormat(formats, head) : undefined;
+  return wrapped ?? (likelihood < WEAK && isRefused(formats, head) ? undefined : best);
+}
+
+/** Returns the format of the outermost document that the file has under any key. */
+function wrappedFormat(formats: readonly Format[], { values }: FileHead): Format | undefined {
+  for (const object of sampleNestedObjects(values)) {
+    const format = formats.find(({ isDocument }) => isDocument?.(object));
+    if (format !== undefined) return format;
+  }
+  return undefined;
 }
 
 function isDetectedAtMarker({ marker, detect }: Format, text: string): boolean {

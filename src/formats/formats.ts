@@ -6,6 +6,7 @@ import type { LogPatterns } from './cluster/rules/patterns';
 import { clusterLog, matchesPatterns } from './cluster/read';
 import { chrome } from './events/chrome';
 import { otelConsole } from './console/console';
+import { otelObjects } from './console/json-objects';
 import { har } from './vendors/har';
 import { headOf } from './io/sniff';
 import { jepsen, jsonHistory } from './histories/jepsen';
@@ -65,6 +66,7 @@ export const FORMATS: readonly Format[] = [
   otelConsole,
   jaeger,
   zipkin,
+  otelObjects,
   har,
   chrome,
   tshark,
@@ -91,7 +93,7 @@ export const FORMATS: readonly Format[] = [
   etcdTranscript,
   clusterLog,
   textLog,
-  createFilesFormat({ detect: detectFormat, byId: formatById }),
+  createFilesFormat({ detect: detectFormat, explain: explainNoFormat, byId: formatById }),
   { id: 'json', title: 'JSON document', extensions: ['json'], write: writeJson },
   {
     id: 'mermaid',

@@ -14,11 +14,15 @@ export interface OpenRecord {
   close(): void;
 }
 
-/** The output of the parsers for one process's lines. */
-export interface Sink {
+/** What the spans of one file share. */
+export interface Converting {
   readonly origin: Origin;
   /** Returns the same process for equal resource attributes. */
   process(resource: Attributes): Process;
+}
+
+/** The output of the parsers for one process's lines. */
+export interface Sink extends Converting {
   span(span: Span): void;
   /** Reports a span that cannot be read, at the line where it starts. */
   skip(line: number, reason: string): void;

@@ -3,6 +3,7 @@
  * reader of that format, and translates the positions in its reports back to the files.
  */
 import { setFacts } from '../../trace/trace';
+import { memoize } from '../../base/structures/memoize';
 import { countText } from '../../base/wording/count';
 import type { Problem } from '../../base/problem';
 import { CLUSTER_LOG } from '../../trace/cluster/report';
@@ -12,20 +13,24 @@ import { selectPatterns } from '../cluster/rules/select';
 import type { FileHead, Format, ReadOptions, TraceReader } from '../format';
 import { createReader } from '../io/reader';
 import type { ReadContext } from '../io/reader';
-import { QUICK_BYTES, headOfText, isTruncatedJson } from '../io/sniff';
+import { HEAD_BYTES, QUICK_BYTES, headOfText, isTruncatedJson } from '../io/sniff';
 import { encodeUtf8 } from '../../base/files/utf8';
 import { withDecoding } from '../io/with-decoding';
 import { fieldRecords } from '../logs/field-records';
 import { firstItems } from '../logs/log-lines';
+import { isJsonObject } from '../plain';
+import { refuseResponse } from '../responses/server-errors';
 import { looksLikeShiviz } from '../shiviz/read';
 import { hasMessages } from './has-messages';
 import { NOT_TEXT, countLines, headerOf, isJoined } from '../io/joined';
 import { linesOf, storedInput, textOf } from '../io/stored';
 import type { StoredFile } from '../io/stored';
+import type { UnknownFormatReason } from '../unknown';
 
 /** The functions of the format registry, which itself imports this file. */
 export interface Registry {
-  detect(head: FileHead): Format | undefined;
+  detect(head: FileHead, patterns: readonly LogPatterns[]): Format | undefined;
+  explain(head: FileHead): UnknownFormatReason;
   byId(id: string): Format | undefined;
 }
 
@@ -143,14 +148,22 @@ function* selectFiles(
   if (texts.length === 0) return void error(`the files are ${nonEmpty.length === 0 ? 'empty' : 'not text'}`);
   const requested = requestedFormat(options, registry);
   const formats: (Format | undefined)[] = [];
-  for (const file of texts) yield void formats.push(requested ?? registry.detect(headOfText(headText(file))));
+  for (const file of texts) yield void formats.push(requested ?? registry.detect(headOfFile(file), userPatterns));
   for (const file of texts.filter((each, n) => formats[n] === undefined && isTruncatedStart(each)))
     hole(`${file.path} is truncated: it ends inside a JSON value.`);
   const logs = texts.filter((_, n) => isLog(formats[n]) || formats[n]!.isGuess === true);
   const patterns = (requested?.id ?? CLUSTER_LOG) === CLUSTER_LOG ? yield* selectPatterns(logs, userPatterns) : [];
   if (patterns.length === 0 && !formats.some(Boolean) && haveVectorClocks(texts)) formats.fill(registry.byId('shiviz'));
   const unguessed = formats.map((format) => (patterns.length > 0 && format?.isGuess === true ? undefined : format));
-  let { format, files } = requested ? { format: requested, files: texts } : commonFormat(texts, unguessed, registry);
+  // The patterns of other nodes can show that a file is a log.
+  const causes = texts.map((file, n) =>
+    formats[n] || patterns.length > 0 ? undefined : causeOfRefusal(file, registry),
+  );
+  if (!causes.includes(undefined)) return void error(causes[0]!);
+  const isReadable = (_: unknown, n: number): boolean => causes[n] === undefined;
+  let { format, files } = requested
+    ? { format: requested, files: texts }
+    : commonFormat(texts.filter(isReadable), unguessed.filter(isReadable), registry);
   if (requested === undefined && (LOG_FORMATS.has(format.id) || (reportOnly && format.isGuess === true))) {
     const keepsFormat =
       patterns.length === 0 && !reportOnly && (format.id === 'maelstrom' || (yield* hasMessages(files, format)));
@@ -185,6 +198,26 @@ function omittedText(omitted: readonly StoredFile[]): string {
   const list = paths.join(', ') + (omitted.length > MAX_LISTED_FILES ? ', …' : '');
   const verb = omitted.length === 1 ? 'is' : 'are';
   return `${countText(omitted.length, 'file')} in another format ${verb} not drawn: ${list}.`;
+}
+
+/** Like the head of a single file, it can be extended. */
+function headOfFile(file: StoredFile): FileHead {
+  const text = headText(file);
+  const extend = memoize<void, FileHead>(() => {
+    const long = textOf(file, HEAD_BYTES).slice(0, HEAD_BYTES);
+    return Object.assign(headOfText(long), { isPartial: long.length === HEAD_BYTES });
+  });
+  return Object.assign(headOfText(text), { extend: text.length < QUICK_BYTES ? undefined : extend });
+}
+
+/** Returns why an undetected file is no log either: it is one JSON document, or the error of a server. */
+function causeOfRefusal(file: StoredFile, registry: Registry): string | undefined {
+  const head = headOfFile(file);
+  // A list can have the records of a log, and so can a single line.
+  const isDocument = head.values.length === 1 && isJsonObject(head.values[0]) && head.text.trim().includes('\n');
+  if (!isDocument && refuseResponse(head) === undefined) return undefined;
+  const { message, isLog: mayBeLog } = registry.explain(head);
+  return mayBeLog === true ? undefined : `${file.path ?? 'the file'}: ${message}`;
 }
 
 function headText(file: StoredFile): string {

@@ -1,6 +1,7 @@
 /** The OpenTelemetry trace formats: JSON, as one document or one per line, and protobuf. */
 import type { Format, FileHead } from '../format';
 import { asJsonObject } from '../plain';
+import type { JsonObject } from '../plain';
 import { bytesInput } from '../io/reader';
 import type { ReadContext } from '../io/reader';
 import { withDecompression } from '../io/with-decoding';
@@ -12,7 +13,7 @@ import { quoted } from '../responses/server-errors';
 import { createSpansReader } from '../spans/read';
 import { createOrigin } from '../../spans/span';
 import type { Origin, Span } from '../../spans/span';
-import { RESOURCE_LOGS_KEYS, otlpReviver, otlpLogs, otlpSpans, resourcesOf } from './json';
+import { RESOURCE_LOGS_KEYS, isResourceSpans, otlpReviver, otlpLogs, otlpSpans, resourcesOf } from './json';
 import { writeOtlp } from './write';
 import {
   endsInFirstResource,
@@ -31,19 +32,21 @@ export const otlp: Format = {
   hasSpans: true,
   read(options) {
     const origin = createOrigin();
+    let documents: readonly unknown[] = [];
     return createResponseReader(
       {
         id: 'otlp',
         name: 'OTLP',
-        spansOf: (values, records) => spansInJson(values, origin, records),
+        spansOf: (values, records) => spansInJson((documents = documentsIn(values, records)), origin, records),
         revive: otlpReviver(origin),
-        logsOf: ({ values }) => values.flatMap((value) => [...otlpLogs(value, origin)]),
+        logsOf: () => documents.flatMap((value) => [...otlpLogs(value, origin)]),
       },
       options,
     );
   },
   write: writeOtlp,
   detect: ({ values }) => (values.some((value) => resourcesOf(value) !== undefined) ? 1 : 0),
+  isDocument: (object) => (resourcesOf(object) ?? [object]).some(isResourceSpans),
   refuse: otherSignals,
 };
 
@@ -65,12 +68,26 @@ export const otlpProtobuf: Format = {
       : undefined,
 };
 
-function* spansInJson(values: readonly unknown[], origin: Origin, records: Records): Generator<Span> {
+function documentsIn(values: readonly unknown[], { unwrap }: Records): readonly unknown[] {
+  const isDocument = (object: JsonObject): boolean =>
+    hasSpans(object) || hasMetrics(object) || resourcesOf(object, RESOURCE_LOGS_KEYS) !== undefined;
   // JSON lines may have been collected into one array.
-  for (const [index, value] of values.flat().entries()) {
-    const { resourceMetrics, resource_metrics: snakeCaseMetrics } = asJsonObject(value);
-    if (resourcesOf(value) !== undefined) yield* otlpSpans(value, origin, records.isComplete, records.skipSpan);
-    else if ((resourceMetrics ?? snakeCaseMetrics) !== undefined) records.ignore('record', 'with metrics');
+  return values.flat().flatMap((value) => unwrap(value, isDocument));
+}
+
+function hasSpans(value: unknown): boolean {
+  return resourcesOf(value) !== undefined || isResourceSpans(value);
+}
+
+function hasMetrics(value: unknown): boolean {
+  const { resourceMetrics, resource_metrics: snakeCaseMetrics } = asJsonObject(value);
+  return (resourceMetrics ?? snakeCaseMetrics) !== undefined;
+}
+
+function* spansInJson(documents: readonly unknown[], origin: Origin, records: Records): Generator<Span> {
+  for (const [index, value] of documents.entries()) {
+    if (hasSpans(value)) yield* otlpSpans(value, origin, records.isComplete, records.skipSpan);
+    else if (hasMetrics(value)) records.ignore('record', 'with metrics');
     else if (resourcesOf(value, RESOURCE_LOGS_KEYS) === undefined) records.skipRecord(value, index);
   }
 }

@@ -14,6 +14,8 @@ import { resolveParents } from './parents';
 import type { InheritsProcess } from './parents';
 import { reportPartialResponses } from './partial';
 import { serverErrorOf } from './server-errors';
+import { wrappedDocuments } from './wrapped';
+import type { IsDocument } from './wrapped';
 
 /** The functions through which a format accounts for the input that it does not convert. */
 export interface Records extends Pick<ReadContext, 'ignore' | 'note' | 'hole'> {
@@ -27,6 +29,8 @@ export interface Records extends Pick<ReadContext, 'ignore' | 'note' | 'hole'> {
   countMerged(): void;
   /** Reports a record of another format. `index` counts the records of the file from 0. */
   skipRecord(record: unknown, index: number): void;
+  /** Returns the documents that a value has under any key, or else the value itself. */
+  unwrap(value: unknown, isDocument: IsDocument): readonly unknown[];
 }
 
 export interface SpanSource {
@@ -73,6 +77,7 @@ function* validSpans(
   /** The line of each top-level value, if the file has several. */
   let lines: ReadonlyMap<unknown, number> | undefined;
   let position = 0;
+  const unwrapped: (readonly unknown[])[] = [];
   const records: Records = {
     isComplete,
     ignore: context.ignore,
@@ -81,6 +86,12 @@ function* validSpans(
     refuse: (reason) => context.problems.add({ severity: 'error', code: REFUSED, line: 1, column: 1, message: reason }),
     skipSpan: () => context.skip({ span: ++position }, `this is not a span of ${name}`),
     countMerged: () => void position++,
+    unwrap(value, isDocument) {
+      const documents = wrappedDocuments(value, isDocument);
+      if (documents.length === 0 || documents[0] === value) return [value];
+      unwrapped.push(documents);
+      return documents;
+    },
     skipRecord(record, index) {
       if (!isComplete(record)) return;
       const error = serverErrorOf(record);
@@ -106,6 +117,7 @@ function* validSpans(
     else hasTimes = true;
     yield span;
   }
+  reportPartialResponses(unwrapped.flat(), context);
   const reason = 'the start time is missing or invalid';
   for (const n of hasTimes ? untimed : [])
     context.problems.add({

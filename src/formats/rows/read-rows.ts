@@ -6,6 +6,7 @@ import type { MutableSpan, Span } from '../../spans/span';
 import type { ReadOptions, UnitlessColumn } from '../format';
 import { POINT } from '../io/locale-values';
 import { asJsonObject, numberOf } from '../plain';
+import { createIgnoredFields } from '../responses/ignored-fields';
 import type { Records } from '../responses/reader';
 import { hasPlainTime } from './columns';
 import type { Cell, Row } from './columns';
@@ -13,7 +14,7 @@ import { findRows } from './find-rows';
 import { layoutOf } from './layouts';
 import type { Layout } from './layouts';
 import { areLoggedAtEnd } from './logged-ends';
-import { areMostChildrenLate } from './nesting';
+import { areMostChildrenLate, breaksNesting } from './nesting';
 import { ambiguityText, createNotation } from './notation';
 import { createRowConverter } from './row-span';
 import { createRowTimes } from './times';
@@ -27,6 +28,8 @@ export const NO_TIMES =
 const NO_PARENTS = 'No row names a parent, so it is unknown which span called which.';
 /** What tables have instead of the parent of a root. */
 const PLACEHOLDER = /^(?:root|null|none|nil|nan|n\/a|-1?)$/;
+/** A row can also refer to its process in the ways of Jaeger and Zipkin, which are not read. */
+const READ_KEYS = ['status', 'statusCode', 'status_code', 'attributes', 'tags', 'resource', 'process'];
 const MAX_VALUE_CHARS = 60;
 /** If a layout's unit makes every span shorter than this, the file does not confirm that unit. */
 const MIN_LONGEST_NS = 20_000;
@@ -46,6 +49,7 @@ export function* spansOfRows(values: () => Iterable<unknown>, records: Records, 
   const notation = createNotation(() => timeValuesIn(values()));
   const times = createRowTimes(origin, notation, countInvalid);
   const spanOf = createRowConverter(origin, times, countInvalid);
+  const ignoredFields = createIgnoredFields('rows of spans', READ_KEYS);
   const spans: MutableSpan[] = [];
   const bare: BareDuration[] = [];
   /** The spans whose only time may be their end. */
@@ -58,7 +62,7 @@ export function* spansOfRows(values: () => Iterable<unknown>, records: Records, 
     if (isLogLine) records.ignore('record', 'with a level and a message');
     else if (row === undefined) records.skipRecord(value, index);
     else if (records.isComplete(value)) {
-      const span = spanOf(row);
+      const span = ignoredFields.count(asJsonObject(value), spanOf(row));
       first ??= row;
       if (span.start !== undefined) span.end = endOf(row, span, layoutOf(asJsonObject(value)));
       if (notation.ambiguity !== undefined) return records.refuse(notation.ambiguity);
@@ -79,6 +83,7 @@ export function* spansOfRows(values: () => Iterable<unknown>, records: Records, 
   if (assumptions.length > 0) records.note(`The rows name no unit: ${assumptions.join('; ')}.`);
   for (const [key, { count }] of invalid)
     records.hole(`${countText(count, 'value')} of the column “${key}” could not be read.`);
+  ignoredFields.report(records.hole);
   removePlaceholders(spans);
   if (areLoggedAtEnd(stamped)) {
     for (const span of stamped) [span.start, span.end] = [span.start! - (span.end! - span.start!), span.start];
@@ -162,13 +167,13 @@ function columnOf(durations: readonly BareDuration[]): UnitlessColumn {
 
 /** Whether a query has kept the name of a table's column, but changed its unit: `Duration / 1e6 AS Duration`. */
 function isConverted(spans: readonly Span[], bare: readonly BareDuration[]): boolean {
-  const integers = bare.filter(({ layout }) => layout?.hasIntegers === true);
-  if (integers.some(({ value }) => !Number.isInteger(value))) return true;
-  const lengths = new Map<Span, number>(integers.map(({ span, layout, value }) => [span, value * UNITS[layout!.unit]]));
+  const known = bare.filter(({ layout }) => layout !== undefined);
+  if (known.some(({ layout, value }) => layout!.hasIntegers && !Number.isInteger(value))) return true;
+  const lengths = new Map<Span, number>(known.map(({ span, layout, value }) => [span, value * UNITS[layout!.unit]]));
   const longestNs = [...lengths.values()].reduce((longest, ns) => Math.max(longest, ns), 0);
   if (longestNs === 0) return false;
   const endOf = (span: Span): number | undefined => (lengths.has(span) ? span.start! + lengths.get(span)! : span.end);
-  return longestNs < MIN_LONGEST_NS || areMostChildrenLate(spans, endOf);
+  return longestNs < MIN_LONGEST_NS || breaksNesting(spans, endOf);
 }
 
 /** No value shows that a query has kept the unit of its table, so the user has to know the assumption. */

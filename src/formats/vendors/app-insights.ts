@@ -30,6 +30,7 @@ const VENDOR: VendorFormat = {
   itemsIn: (values) =>
     itemsUnder(values, ['tables']).flatMap((item): readonly unknown[] => (isJsonObject(item) ? rowsOf(item) : [item])),
   isRecord,
+  isTypical: (row) => startOf(row) !== undefined,
   ignored(row) {
     const table = stringOf(firstOf(row, ['itemtype', 'type'])) ?? '';
     return /^(?:App)?(?:trace|exception|(?:custom)?(?:event|metric))s?$/i.test(table)

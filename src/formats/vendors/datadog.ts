@@ -27,6 +27,11 @@ export const datadog = vendorFormat({
     });
   },
   isRecord: isSpan,
+  // A table of spans can have the same keys for the IDs, the service and the start.
+  isTypical: (span) =>
+    typeof firstOf(span, ['resource', 'resource_name']) === 'string' ||
+    ['meta', 'metrics', 'custom'].some((key) => isJsonObject(span[key])),
+  knownKeys: ['status', 'attributes', 'tags', 'resource', 'service'],
   converter: (context) => (span) => [spanOf(span, context)],
   inheritsProcess: (span, parent) => lacksOwnProcess(span, parent) || isLibraryCall(span, parent),
 });

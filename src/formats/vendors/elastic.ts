@@ -18,6 +18,7 @@ export const elastic = vendorFormat({
       return { ...fields, ...asJsonObject(source) };
     }),
   isRecord: (record) => ['transaction', 'span'].includes(eventTypeOf(record) ?? ''),
+  knownKeys: ['tags', 'service', 'process'],
   ignored(record) {
     const type = eventTypeOf(record);
     return type === 'error' || type === 'metric' || type === 'log' ? `of the type “${type}”` : undefined;

@@ -9,6 +9,7 @@ import type { Format } from '../format';
 import type { JsonReviver } from '../io/json-stream';
 import { isJsonObject, listOf, asJsonObject, numberOf, plainOf, stringOf, lowerCaseOf } from '../plain';
 import type { JsonObject } from '../plain';
+import { createIgnoredFields } from '../responses/ignored-fields';
 import { createResponseReader } from '../responses/reader';
 import type { Records } from '../responses/reader';
 import { idOf, idOfNumber } from '../spans/ids';
@@ -33,6 +34,7 @@ export const jaeger: Format = {
     };
     /** The duration of each span with the start time 0, which is a time only if its trace has relative times. */
     const startingAtZero = new Map<Span, number | undefined>();
+    const ignoredFields = createIgnoredFields('Jaeger', ['tags', 'process', 'processID']);
     const convert = (record: JsonObject): MutableSpan => {
       const process =
         record['process'] === undefined
@@ -40,7 +42,7 @@ export const jaeger: Format = {
           : internProcess(asJsonObject(record['process']), inlineProcesses);
       const span = spanOf(record, origin, process);
       if (record['startTime'] === 0) startingAtZero.set(span, durationOf(record['duration']));
-      return span;
+      return ignoredFields.count(record, span);
     };
     const reviveSpan = (span: unknown): unknown => (isJsonObject(span) ? convert(span) : span);
     const revive: JsonReviver = (item, list) => {
@@ -49,8 +51,12 @@ export const jaeger: Format = {
       return Array.isArray(spans) ? { ...(item as JsonObject), spans: spans.map(reviveSpan) } : item;
     };
     function* spansOf(values: readonly unknown[], records: Records): Generator<Span> {
-      for (const [index, trace] of tracesIn(values).entries()) {
-        if (!isJsonObject(trace) || !Array.isArray(trace['spans'])) {
+      const traces = values.flatMap((value) => {
+        const own = tracesIn([value]);
+        return own.every(hasSpanList) && own.length > 0 ? own : tracesIn(records.unwrap(value, hasTrace));
+      });
+      for (const [index, trace] of traces.entries()) {
+        if (!hasSpanList(trace)) {
           records.skipRecord(trace, index);
           continue;
         }
@@ -77,18 +83,13 @@ export const jaeger: Format = {
           yield span;
         }
       }
+      ignoredFields.report(records.hole);
     }
     return createResponseReader({ id: 'jaeger', name: 'Jaeger', spansOf, revive }, options);
   },
-  detect: ({ values }) =>
-    tracesIn(values.slice(0, 1)).some((trace) =>
-      listOf(asJsonObject(trace)['spans'])
-        .slice(0, 5)
-        .map(asJsonObject)
-        .some((span) => isSpan(span) && !isRow(span)),
-    )
-      ? 1
-      : 0,
+  detect: ({ values }) => (tracesIn(values.slice(0, 1)).some(isTrace) ? 1 : 0),
+  // Single spans under another key are the result of a query, which the reader of rows checks for converted units.
+  isDocument: isTrace,
   refuse: ({ values }) => {
     const first = asJsonObject(values[0]);
     const list = [first['summaries'], first['traces']].find((reference): reference is unknown[] =>
@@ -103,6 +104,21 @@ export const jaeger: Format = {
       : undefined;
   },
 };
+
+function hasSpanList(trace: unknown): trace is JsonObject {
+  return isJsonObject(trace) && Array.isArray(trace['spans']);
+}
+
+function isTrace(trace: unknown): boolean {
+  return listOf(asJsonObject(trace)['spans'])
+    .slice(0, 5)
+    .map(asJsonObject)
+    .some((span) => isConvertedSpan(span) || (isSpan(span) && !isRow(span)));
+}
+
+function hasTrace(response: JsonObject): boolean {
+  return tracesIn([response]).some(isTrace);
+}
 
 /** The first start time of a trace decides. `items` are records or converted spans. */
 function hasRelativeTimes(items: readonly unknown[], origin: Origin): boolean {
@@ -127,9 +143,9 @@ function isSpan(span: JsonObject): boolean {
   );
 }
 
-/** Grafana and SigNoz use Jaeger's keys for the IDs, but have other units and no process. */
+/** Grafana, SigNoz and others use Jaeger's keys for the IDs, but have other units, other fields and no process. */
 function isRow(span: JsonObject): boolean {
-  return span['serviceName'] !== undefined && (span['process'] ?? span['processID']) === undefined;
+  return (span['process'] ?? span['processID']) === undefined && ROW_KEYS.some((key) => span[key] !== undefined);
 }
 
 /** Returns the traces of a file, and the values that stand in the place of one. */
@@ -204,6 +220,7 @@ export function statusOfTags(attributes: Attributes): Pick<Span, 'failed' | 'mes
   };
 }
 
+const ROW_KEYS = ['name', 'serviceName', 'service', 'resource', 'status', 'attributes'];
 const KINDS: readonly SpanKind[] = ['client', 'server', 'producer', 'consumer'];
 
 function traceIdOf(record: JsonObject): string {

@@ -26,6 +26,7 @@ export const sentry = vendorFormat({
   isRecord: (event) =>
     isJsonObject(asJsonObject(event['contexts'])['trace']) &&
     (event['type'] === 'transaction' || Array.isArray(event['spans'])),
+  knownKeys: ['tags'],
   ignored(item) {
     // An envelope has a header, and one more before each item.
     if (item['sent_at'] !== undefined || (item['type'] !== undefined && Object.keys(item).length <= 3)) return '';

@@ -15,6 +15,7 @@ export const skywalking = vendorFormat({
   itemsIn: (values) => itemsUnder(values, ['data', 'trace', 'queryTrace', 'spans']),
   isRecord: (span) =>
     span['segmentId'] !== undefined && span['spanId'] !== undefined && span['endpointName'] !== undefined,
+  knownKeys: ['tags'],
   converter: (context) => (span) => [spanOf(span, context)],
 });
 

@@ -2,11 +2,13 @@
 import type { Format } from '../format';
 import { isJsonObject, numberOf, plainOf } from '../plain';
 import type { JsonObject } from '../plain';
+import { createIgnoredFields } from '../responses/ignored-fields';
 import { lacksOwnProcess } from '../responses/parents';
 import type { InheritsProcess } from '../responses/parents';
 import { createResponseReader } from '../responses/reader';
 import type { Records } from '../responses/reader';
 import { refuseResponse } from '../responses/server-errors';
+import type { IsDocument } from '../responses/wrapped';
 import { parseDateTime } from '../io/timestamps';
 import { NO_LINKS, NO_NOTES, createOrigin } from '../../spans/span';
 import type { Attributes, Origin, Process, Span } from '../../spans/span';
@@ -20,6 +22,10 @@ export interface VendorFormat {
   /** Returns the items of a file that should be records, without their envelopes. */
   readonly itemsIn: (values: readonly unknown[]) => readonly unknown[];
   readonly isRecord: (item: JsonObject) => boolean;
+  /** Whether a record proves the format, if the records of other formats can pass `isRecord`. */
+  readonly isTypical?: (record: JsonObject) => boolean;
+  /** The keys for a status, attributes or a process that a record of this format can have. */
+  readonly knownKeys?: readonly string[];
   /** Returns what another item is, if it is ignored by design: “with a metric”. An empty string omits the note. */
   readonly ignored?: (item: JsonObject) => string | undefined;
   /** Returns the function that converts the records of one file. */
@@ -75,7 +81,9 @@ export function spanWith(fields: SpanFields): Span {
 const DETECTED_VALUES = 5;
 
 export function vendorFormat(vendor: VendorFormat): Format {
-  const { id, title, name, itemsIn, isRecord, inheritsProcess = lacksOwnProcess } = vendor;
+  const { id, title, name, itemsIn, isRecord, isTypical = () => true, inheritsProcess = lacksOwnProcess } = vendor;
+  const hasTypicalRecord = (values: readonly unknown[]): boolean =>
+    itemsIn(values).some((item) => isJsonObject(item) && isRecord(item) && isTypical(item));
   return {
     id,
     title,
@@ -83,18 +91,39 @@ export function vendorFormat(vendor: VendorFormat): Format {
     hasSpans: true,
     read: (options) =>
       createResponseReader(
-        { id, name, inheritsProcess, spansOf: (values, records) => spansOfItems(vendor, itemsIn(values), records) },
+        {
+          id,
+          name,
+          inheritsProcess,
+          spansOf: (values, records) => spansOfItems(vendor, unwrappedItems(vendor, values, records), records),
+        },
         options,
       ),
-    detect: ({ values }) =>
-      itemsIn(values.slice(0, DETECTED_VALUES)).some((item) => isJsonObject(item) && isRecord(item)) ? 0.9 : 0,
+    detect: ({ values }) => (hasTypicalRecord(values.slice(0, DETECTED_VALUES)) ? 0.9 : 0),
+    isDocument: (object) => hasTypicalRecord([object]),
     refuse: (head) => vendor.refuse?.(head) ?? refuseResponse(head),
   };
 }
 
+/** Returns the items of the values. A value without a record is searched for documents under any key. */
+export function unwrappedItems(
+  { itemsIn, isRecord }: Pick<VendorFormat, 'itemsIn' | 'isRecord'>,
+  values: readonly unknown[],
+  { unwrap }: Records,
+): readonly unknown[] {
+  const hasRecord = (items: readonly unknown[]): boolean => items.some((item) => isJsonObject(item) && isRecord(item));
+  const isDocument: IsDocument = (object) => hasRecord(itemsIn([object]));
+  const all: unknown[] = [];
+  for (const value of values) {
+    const own = itemsIn([value]);
+    for (const item of hasRecord(own) ? own : itemsIn(unwrap(value, isDocument))) all.push(item);
+  }
+  return all;
+}
+
 /** Converts the records among the items, and accounts for the other items. */
 export function* spansOfItems(
-  { isRecord, ignored, converter }: Pick<VendorFormat, 'isRecord' | 'ignored' | 'converter'>,
+  { name, isRecord, knownKeys, ignored, converter }: VendorFormat,
   items: readonly unknown[],
   records: Records,
 ): Generator<Span> {
@@ -107,15 +136,19 @@ export function* spansOfItems(
     records.note(reason);
   };
   const spansOf = converter({ attached, origin, omitDates, process: createProcesses() }, valid, items);
+  const ignoredFields = createIgnoredFields(name, knownKeys);
   let next = 0;
   for (const [index, item] of items.entries()) {
     if (item !== undefined && item === valid[next]) {
       const record = valid[next++]!;
       if (!records.isComplete(record)) continue;
+      let first: Span | undefined;
       for (const span of spansOf(record)) {
+        first ??= span;
         if (span === undefined) records.skipSpan();
         else yield Object.assign(span, { origin: hasDates ? origin : undefined });
       }
+      if (first !== undefined) ignoredFields.count(record, first);
       continue;
     }
     if (attached.has(item)) continue;
@@ -123,6 +156,7 @@ export function* spansOfItems(
     if (qualifier === undefined) records.skipRecord(item, index);
     else if (qualifier !== '') records.ignore('record', qualifier);
   }
+  ignoredFields.report(records.hole);
 }
 
 /** Returns the items in the values, descending into arrays and into the first member that `under` names. */

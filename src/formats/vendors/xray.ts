@@ -13,6 +13,8 @@ export const xray = vendorFormat({
   itemsIn: (values) =>
     itemsUnder(values, ['Traces', 'Segments']).map((item) => documentOf(asJsonObject(item)['Document']) ?? item),
   isRecord: (segment) => /^1-[0-9a-f]{8}-/.test(stringOf(segment['trace_id']) ?? ''),
+  // Logs and tables have such trace IDs too.
+  isTypical: (segment) => segment['id'] !== undefined && segment['start_time'] !== undefined,
   // The daemon's protocol puts a header before each segment.
   ignored: ({ format }) => (format === 'json' ? '' : undefined),
   converter(context, segments) {

@@ -5,13 +5,14 @@
 import type { Format } from '../format';
 import { firstOf, isJsonObject, listOf, asJsonObject, numberOf, plainOf, stringOf, lowerCaseOf } from '../plain';
 import type { JsonObject } from '../plain';
+import { createIgnoredFields } from '../responses/ignored-fields';
 import { lacksOwnProcess } from '../responses/parents';
 import { createResponseReader } from '../responses/reader';
 import type { Records } from '../responses/reader';
 import { idOf } from '../spans/ids';
 import { NO_LINKS, NO_NOTES, createOrigin, isConvertedSpan } from '../../spans/span';
 import type { Attributes, Origin, Process, Span, SpanKind } from '../../spans/span';
-import { itemsUnder } from './spans';
+import { itemsUnder, unwrappedItems } from './spans';
 import { mergeFragments } from './zipkin-fragments';
 
 export const zipkin: Format = {
@@ -22,27 +23,29 @@ export const zipkin: Format = {
   read(options) {
     const origin = createOrigin();
     const processOf = createProcesses();
-    const convert = (item: unknown): unknown =>
-      isJsonObject(item) && !isConvertedSpan(item) && isZipkin(item) ? spanOf(item, origin, processOf) : item;
+    const ignoredFields = createIgnoredFields('Zipkin', ['tags', 'localEndpoint']);
+    const convert = (record: JsonObject): Span => ignoredFields.count(record, spanOf(record, origin, processOf));
+    const revive = (item: unknown): unknown =>
+      isJsonObject(item) && !isConvertedSpan(item) && isZipkin(item) ? convert(item) : item;
     function* spansOf(values: readonly unknown[], records: Records): Generator<Span> {
-      const items = itemsUnder(values, ['spans'])
+      const items = unwrappedItems({ itemsIn, isRecord }, values, records)
         .filter((item) => records.isComplete(item))
-        .map((item) =>
-          isJsonObject(item) && !isConvertedSpan(item) && hasIds(item) ? spanOf(item, origin, processOf) : item,
-        );
+        .map((item) => (isJsonObject(item) && !isConvertedSpan(item) && hasIds(item) ? convert(item) : item));
       const merged = mergeFragments(items.filter(isConvertedSpan));
       for (const span of items) {
         if (merged.has(span)) records.countMerged();
         else if (isConvertedSpan(span)) yield span;
         else records.skipSpan();
       }
+      ignoredFields.report(records.hole);
     }
     return createResponseReader(
-      { id: 'zipkin', name: 'Zipkin', spansOf, revive: convert, inheritsProcess: lacksOwnProcess },
+      { id: 'zipkin', name: 'Zipkin', spansOf, revive, inheritsProcess: lacksOwnProcess },
       options,
     );
   },
   detect: ({ values }) => (spansIn(values.slice(0, 1)).some(isZipkin) ? 0.9 : 0),
+  isDocument: (object) => spansIn([object]).some(isZipkin),
   refuse: ({ values }) =>
     spansIn(values.slice(0, 1)).some((span) => Array.isArray(span['binaryAnnotations']))
       ? 'this is version 1 of Zipkin’s format; ask the server for `/api/v2/trace/ID`'
@@ -53,22 +56,40 @@ function isZipkin(span: JsonObject): boolean {
   return (
     hasIds(span) &&
     span['binaryAnnotations'] === undefined &&
-    (isJsonObject(firstOf(span, LOCAL)) || isJsonObject(firstOf(span, REMOTE)) || span['timestamp'] !== undefined)
+    (isJsonObject(firstOf(span, LOCAL)) || isJsonObject(firstOf(span, REMOTE)) || hasOnlyOwnFields(span))
   );
+}
+
+/** Endpoints are optional. Without them, a span differs from the records of other formats only by what it lacks. */
+function hasOnlyOwnFields(span: JsonObject): boolean {
+  const start = numberOf(span['timestamp']);
+  const isInOtherUnit = start === undefined || (start >= 1e9 && start < 1e14) || start >= 1e17;
+  return !isInOtherUnit && Object.keys(span).every((key) => OWN_KEY.test(key));
+}
+
+function isRecord(span: JsonObject): boolean {
+  return isConvertedSpan(span) || isZipkin(span);
 }
 
 function hasIds(span: JsonObject): boolean {
   return firstOf(span, TRACE_ID) !== undefined && span['id'] !== undefined;
 }
 
+/** Zipkin's index in Elasticsearch adds `timestamp_millis` and `_q`. */
+const OWN_KEY =
+  /^(?:(?:trace_?|parent_?)?id|kind|name|timestamp(?:_millis)?|duration|(?:local|remote)_?endpoint|annotations|tags|debug|shared|_q)$/i;
 const TRACE_ID = ['traceId', 'trace_id'];
 const LOCAL = ['localEndpoint', 'local_endpoint'];
 const REMOTE = ['remoteEndpoint', 'remote_endpoint'];
 const IP = ['ipv4', 'ipv6'];
 const SERVICE = ['serviceName', 'service_name'];
 
+function itemsIn(values: readonly unknown[]): readonly unknown[] {
+  return itemsUnder(values, ['spans']);
+}
+
 function spansIn(values: readonly unknown[]): readonly JsonObject[] {
-  return itemsUnder(values, ['spans']).filter(isJsonObject);
+  return itemsIn(values).filter(isJsonObject);
 }
 
 function spanOf(span: JsonObject, origin: Origin, processOf: ProcessOf): Span {

@@ -2,12 +2,21 @@
 import { find } from '../../trace/match';
 import type { EventRule } from '../../trace/match';
 import { sourceFormat } from '../../trace/origin';
-import { eventKeyOf, findEventByKey, shortEventKeyOf, spanKeyOf } from '../../trace/span-report/event-keys';
-import type { EventKey } from '../../trace/span-report/event-keys';
+import {
+  eventKeyOf,
+  findEventByKey,
+  shortEventKeyOf,
+  shortTraceId,
+  spanKeyOf,
+} from '../../trace/span-report/event-keys';
+import type { EventKey, SpanId } from '../../trace/span-report/event-keys';
 import { spanAtEvent } from '../../trace/span-report/event-span';
 import { explainedOf } from '../../trace/span-report/explained';
 import type { Trace } from '../../trace/trace';
 import type { SpanEventId } from './location-heading';
+
+const ONCE_READ_AS_ZIPKIN: ReadonlySet<string | undefined> = new Set(['rows', 'otel-objects']);
+const SPAN_KINDS = ['internal', 'server', 'client', 'producer', 'consumer'];
 
 /** Returns undefined for an event without a span. */
 export function spanEventIdOf(trace: Trace, event: number): SpanEventId | undefined {
@@ -26,15 +35,26 @@ export function keyOfId(id: SpanEventId): EventKey {
 export function findSpanEvent(trace: Trace, key: EventKey): number {
   const explanation = explainedOf(trace)?.explanation;
   const event = findEventByKey(trace, explanation, key);
-  const span = event < 0 ? keyWithKind(trace, key.span) : undefined;
+  const span = event < 0 ? currentSpanKey(trace, key.span) : undefined;
   return span === undefined ? event : findEventByKey(trace, explanation, { ...key, span });
 }
 
-/** Releases up to 0.15.0 did not read the kinds in some rows and in Jaeger's index, so their keys have `internal`. */
-function keyWithKind(trace: Trace, earlierKey: number): number | undefined {
+/** Returns the key of a span whose stored key comes from another reader of the same file. */
+function currentSpanKey(trace: Trace, storedKey: number): number | undefined {
   const { explanation, idOf } = explainedOf(trace) ?? {};
-  if (idOf === undefined || !['rows', 'jaeger'].includes(sourceFormat(trace.header) ?? '')) return undefined;
-  return explanation?.keys?.spans.find((_, span) => spanKeyOf({ ...idOf(span), kind: 'internal' }) === earlierKey);
+  if (idOf === undefined) return undefined;
+  const earlierIds = ONCE_READ_AS_ZIPKIN.has(sourceFormat(trace.header)) ? withAnyKind : withoutKind;
+  return explanation?.keys?.spans.find((_, span) => earlierIds(idOf(span)).some((id) => spanKeyOf(id) === storedKey));
+}
+
+/** The reader of rows finds no kind in the spans of most other formats. */
+function withoutKind(id: SpanId): SpanId[] {
+  return [{ ...id, kind: 'internal' }];
+}
+
+/** The reader for Zipkin shortens the trace ID, and has other numbers for the kinds. */
+function withAnyKind(id: SpanId): SpanId[] {
+  return SPAN_KINDS.flatMap((kind) => [id.trace, shortTraceId(id.trace)].map((trace) => ({ ...id, trace, kind })));
 }
 
 /** Returns the event of another trace that has the same span and role, or undefined for an event without a span. */
@@ -47,7 +67,13 @@ export function sameSpanEvent(from: Trace, event: number, to: Trace): number | u
 export function findNoted(trace: Trace, rule: EventRule, id: SpanEventId | undefined): number {
   if (rule.line !== undefined) return find(trace, rule);
   const hasSpans = explainedOf(trace) !== undefined;
-  if (id !== undefined && hasSpans) return findSpanEvent(trace, keyOfId(id));
+  if (id !== undefined && hasSpans) {
+    const event = findSpanEvent(trace, keyOfId(id));
+    // The reader of rows has stored the whole trace ID of a span that the reader for Zipkin now finds.
+    return event >= 0
+      ? event
+      : findEventByKey(trace, explainedOf(trace)!.explanation, keyOfId({ ...id, trace: shortTraceId(id.trace) }));
+  }
   return findByPosition(trace, (counted) => find(counted, rule));
 }
 

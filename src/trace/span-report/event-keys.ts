@@ -40,6 +40,11 @@ export function spanKeyOf({ trace, id, kind }: SpanId): number {
   return (hashWith(1) >>> 12) * 0x1_0000_0000 + hashWith(2);
 }
 
+/** Returns the lower half of a trace ID of 128 bits, which is all that the reader for Zipkin keeps. */
+export function shortTraceId(id: string): string {
+  return id.length === 32 ? id.slice(-16) : id;
+}
+
 /** FNV-1a, with the high bits mixed into the low ones after each character. */
 export function textHash(text: string, seed: number): number {
   let hash = seed ^ text.length;

@@ -118,6 +118,22 @@ function consoleEncoder(print: (span: TestSpan) => string, cutAt: string): Encod
   };
 }
 
+/** A span as Node's console exporter summarizes it. */
+export function printedNodeSpan(span: TestSpan): object {
+  return {
+    resource: { attributes: resourceOf(span) },
+    traceId: TRACE,
+    parentId: hex(span.parent),
+    name: 'pay',
+    id: hex(span.id),
+    kind: span.kind === 'server' ? 1 : 2,
+    timestamp: us(span.start),
+    duration: (span.end - span.start) * 1000,
+    attributes: attributesOf(span),
+    status: span.error === undefined ? { code: 0 } : { code: 2, message: span.error },
+  };
+}
+
 function goSpan(span: TestSpan): object {
   const pairs = (fields: object): object[] => entries(fields).map(([Key, Value]) => ({ Key, Value: { Value } }));
   return {
@@ -397,6 +413,10 @@ export const ENCODERS: { readonly [name: string]: Encoder } = {
       return json({ spans: withJunk(converted, junk) });
     },
   },
+  'Node objects': {
+    format: 'otel-objects',
+    encode: (spans, junk) => `${withJunk(spans.map(printedNodeSpan), junk).map(json).join('\n')}\n`,
+  },
   'Python console': consoleEncoder(
     (span) =>
       JSON.stringify(
@@ -416,25 +436,7 @@ export const ENCODERS: { readonly [name: string]: Encoder } = {
       ),
     '"end_time"',
   ),
-  'Node console': consoleEncoder(
-    (span) =>
-      inspect(
-        {
-          resource: { attributes: resourceOf(span) },
-          traceId: TRACE,
-          parentId: hex(span.parent),
-          name: 'pay',
-          id: hex(span.id),
-          kind: span.kind === 'server' ? 1 : 2,
-          timestamp: us(span.start),
-          duration: (span.end - span.start) * 1000,
-          attributes: attributesOf(span),
-          status: span.error === undefined ? { code: 0 } : { code: 2, message: span.error },
-        },
-        { depth: 3 },
-      ),
-    'duration',
-  ),
+  'Node console': consoleEncoder((span) => inspect(printedNodeSpan(span), { depth: 3 }), 'duration'),
   'Go console': consoleEncoder((span) => json(goSpan(span)), '"EndTime"'),
   'Go console, pretty': consoleEncoder((span) => JSON.stringify(goSpan(span), undefined, '\t'), '"EndTime"'),
   'Java console': consoleEncoder((span) => `INFO: ${json(otlpResource(span))}`, '"endTime'),

@@ -110,6 +110,21 @@ describe('a unit', () => {
     expect(errorsIn(lines([clickHouse(5e7), ...children]))).toEqual([]);
   });
 
+  it('is asked for if the unit of a table would end a shorter child well after its parent', () => {
+    const child = {
+      ...clickHouse(24e5),
+      Timestamp: '2026-03-02 10:00:00.001',
+      SpanId: 's2',
+      ParentSpanId: 's1',
+      SpanKind: 'Client',
+    };
+    expect(errorsIn(lines([clickHouse(25e5), child]))).toEqual([unknownUnit('Duration')]);
+    // Clock skew, a rounded start and long background work are no evidence.
+    expect(errorsIn(lines([clickHouse(25e5), { ...child, ServiceName: 'other' }]))).toEqual([]);
+    expect(errorsIn(lines([clickHouse(25e7), { ...child, Duration: 2495e5 }]))).toEqual([]);
+    expect(errorsIn(lines([clickHouse(25e5), { ...child, Duration: 9e7 }]))).toEqual([]);
+  });
+
   const jaegerKeys = { traceID: 't1', spanID: 's1', parentSpanID: '', operationName: 'GET', serviceName: 'web' };
 
   it.each<[string, object]>([
@@ -126,6 +141,12 @@ describe('a unit', () => {
       expect(millisecondsIn(text, { durationUnit: 'seconds' })).toEqual([[0, value * 1000]]);
       expect(open(text, { durationUnit: 'seconds' }).missing).toContainEqual(expect.stringContaining(`${name} stores`));
     }
+  });
+
+  it('is asked for if the seconds of a query in Grafana would be read as milliseconds', () => {
+    const parent = { ...jaegerKeys, serviceTags: [], startTime: START_MS, duration: 2.5 };
+    const child = { ...parent, spanID: 's2', parentSpanID: 's1', startTime: START_MS + 100, duration: 2 };
+    expect(errorsIn(lines([parent, child]))).toEqual([unknownUnit('duration')]);
   });
 
   it('does not come from similar columns, or from a table whose durations a query has converted', () => {
