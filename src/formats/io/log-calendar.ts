@@ -37,13 +37,21 @@ const SHORT_FEBRUARY = 'The dates have no year. February is assumed to have 28 d
 /** Returns the calendar for the time texts of all lines, for a reader that shows only durations. */
 export function calendarOfTimes<Line>(lines: readonly Line[], timeOf: (line: Line) => string | undefined): LogCalendar {
   const dates = new Set<string>();
+  let lastPrefix: string | undefined;
+  let hasOtherTimes = false;
   for (const line of lines) {
-    const date = partialDateOf(timeOf(line) ?? '');
-    if (date !== undefined) dates.add(date);
+    const time = timeOf(line);
+    // Most lines have the date of the line before them.
+    if (time === undefined || (lastPrefix !== undefined && time.startsWith(lastPrefix))) continue;
+    const date = partialDateOf(time);
+    hasOtherTimes ||= date === undefined;
+    if (date === undefined) continue;
+    dates.add(date);
+    lastPrefix = `${date} `;
   }
   function* otherTimes(): Generator<number> {
     const parse = createMicrosecondParser();
-    for (const line of lines) {
+    for (const line of hasOtherTimes ? lines : []) {
       const time = timeOf(line);
       if (time !== undefined && partialDateOf(time) === undefined) yield parse(time) ?? NaN;
     }
