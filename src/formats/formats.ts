@@ -93,7 +93,7 @@ export const FORMATS: readonly Format[] = [
   etcdTranscript,
   clusterLog,
   textLog,
-  createFilesFormat({ detect: detectFormat, explain: explainNoFormat, byId: formatById }),
+  createFilesFormat({ detect: detectJoinedFile, explain: explainNoFormat, byId: formatById }),
   { id: 'json', title: 'JSON document', extensions: ['json'], write: writeJson },
   {
     id: 'mermaid',
@@ -135,4 +135,11 @@ export function detectFormat(
 ): Format | undefined {
   const head = typeof file === 'string' || file instanceof Uint8Array ? headOf(file) : file;
   return detectAmong(FORMATS, head, (sample) => (matchesPatterns(sample, patterns) ? clusterLog : undefined));
+}
+
+/** Like `detectFormat`, but tries no patterns on the longer head, because their reader tries them on all of each log. */
+function detectJoinedFile(head: FileHead, patterns: readonly LogPatterns[]): Format | undefined {
+  return detectAmong(FORMATS, head, (sample) =>
+    sample === head && matchesPatterns(head, patterns) ? clusterLog : undefined,
+  );
 }

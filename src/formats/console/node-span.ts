@@ -13,13 +13,13 @@ const KINDS: readonly SpanKind[] = ['internal', 'server', 'client', 'producer', 
 /** The years 2001 to 2100 in microseconds. */
 const [MIN_US, MAX_US] = [1e15, 4.1e15];
 
-/** Other records have the same IDs, so the kind, the status and the times must also have the types of the SDK. */
+/** Other records have the same IDs, so the kind, the status and the times must also be numbers, as in the SDK. */
 export function isNodeSpan(span: JsonObject): boolean {
   const { kind = 0, status, timestamp, startTime } = span;
-  if (typeof kind !== 'number' || typeof asJsonObject(status)['code'] !== 'number') return false;
+  if (numberOf(kind) === undefined || numberOf(asJsonObject(status)['code']) === undefined) return false;
   if (Array.isArray(startTime)) return startTime.length === 2 && contextOf(span)['spanId'] !== undefined;
-  const isInMicroseconds = typeof timestamp === 'number' && timestamp >= MIN_US && timestamp < MAX_US;
-  return isInMicroseconds && span['traceId'] !== undefined && span['id'] !== undefined;
+  const us = numberOf(timestamp) ?? 0;
+  return us >= MIN_US && us < MAX_US && span['traceId'] !== undefined && span['id'] !== undefined;
 }
 
 export function nodeSpan(span: JsonObject, { origin, process }: Converting): Span {
@@ -49,8 +49,8 @@ export function nodeSpan(span: JsonObject, { origin, process }: Converting): Spa
         text: stringOf(name) ?? 'event',
         fields: attributesOf(attributes),
       })),
-    failed: status['code'] === 2,
-    isOk: status['code'] === 1,
+    failed: numberOf(status['code']) === 2,
+    isOk: numberOf(status['code']) === 1,
     message: stringOf(status['message']),
   };
 }

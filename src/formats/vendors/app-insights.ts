@@ -10,6 +10,7 @@ import { lacksOwnProcess } from '../responses/parents';
 import { readRecords } from '../responses/reader';
 import { EMPTY_RESULT } from '../responses/server-errors';
 import { createSpansReader } from '../spans/read';
+import { TOO_MANY_SPANS, hasTooManyRows } from '../spans/span-limit';
 import type { Span } from '../../spans/span';
 import { dateOrderOf } from './date-order';
 import type { DateOrder } from './date-order';
@@ -54,6 +55,10 @@ export const appInsightsCsv: Format = {
   read: (options) =>
     withDecoding(
       createSpansReader('app-insights', options, textInput(), (file, context) => {
+        if (hasTooManyRows(file.text)) {
+          context.error(TOO_MANY_SPANS);
+          return [];
+        }
         reportMissingEnd(file, context);
         return readRecords({ name: VENDOR.name, inheritsProcess: lacksOwnProcess }, context, (records) =>
           spansOfItems(VENDOR, rowsInCsv(file.text), records),

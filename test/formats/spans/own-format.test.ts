@@ -109,6 +109,10 @@ describe('a format under another key', () => {
 describe('the spans of Node’s SDK as JSON', () => {
   it.each<[string, object[]]>([
     ['the console exporter', CALL.map(printedNodeSpan)],
+    [
+      'the console exporter, with numbers as text',
+      CALL.map((span) => JSON.parse(json(printedNodeSpan(span)).replace(/(?<=":)\d+/g, '"$&"')) as object),
+    ],
     ['version 1', CALL.map((span) => readable(span, 1))],
     ['version 2', CALL.map((span) => readable(span, 2))],
   ])('have their services, kinds and errors in the layout of %s', (_, spans) => {
