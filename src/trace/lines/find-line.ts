@@ -1,6 +1,7 @@
 /** Finds an identified line in a later version of its file. No line is better than a wrong one. */
 import { MATCH, align, fullScoreOf } from './alignment';
 import type { Alignment, Candidate } from './alignment';
+import { isInExchange } from './exchange';
 import type { LineId, LoggedTimes } from './line-id';
 import type { LineTable } from './line-table';
 import { hashOfOutline, hashOfShapes, indicesOf, outlineOf, shortLinesOf, undecodedLinesOf } from './short-lines';
@@ -45,10 +46,76 @@ function byTime(lines: Lines, id: LineId, { own, first, lastLine }: LoggedTimes)
 function byContent(lines: Lines, id: LineId, mayRotate: boolean): number | undefined {
   if (isAppendedTo(lines, id)) return id.position;
   const outline = outlineOf(lines, id);
-  const inOutline = byOutline(lines, id, outline);
-  if (inOutline !== undefined) return inOutline;
+  const certain = byExchange(lines, id) ?? byOutline(lines, id, outline);
+  if (certain !== undefined) return certain;
   const alignment = align(lines, id, outline);
-  return !mayRotate && isInPlace(lines, id, alignment?.candidates) ? id.position : byNeighbours(lines, id, alignment);
+  if (isAboveEdit(lines, id, alignment, mayRotate)) return id.position;
+  if (!mayRotate && isRewordedInPlace(lines, id)) return id.position;
+  const line = byNeighbours(lines, id, alignment);
+  return line !== undefined && !mayRotate && isContested(lines, id, line) ? undefined : line;
+}
+
+function byExchange(lines: Lines, { key, exchange }: LineId): number | undefined {
+  if (exchange === undefined) return undefined;
+  const twins = indicesOf(lines.keys, key).filter((twin) => isInExchange(lines, twin, exchange));
+  return twins.length === 1 ? twins[0] : undefined;
+}
+
+/** Whether the file is unchanged up to the line, unless a twin may have taken its position. */
+function isAboveEdit(lines: Lines, id: LineId, alignment: Alignment | undefined, mayRotate: boolean): boolean {
+  const { position, before } = id;
+  if (!hasSamePrefix(lines, id)) return false;
+  // After a rotation, a log can start with the same few lines again.
+  if (mayRotate && position <= before.length) return false;
+  const own = alignment?.candidates.find(({ line }) => line === position);
+  if (own === undefined) return true;
+  // The request of a deleted or a moved exchange leaves its position to an equal request.
+  if (hasOtherReply(lines, id) && (own.score <= alignment!.ifDeleted || isContested(lines, id, position))) return false;
+  // A passage that was inserted above the line can start with the same lines.
+  return !alignment!.candidates.some(
+    ({ line, isTwin, score }) =>
+      isTwin && score > own.score && score >= id.twinBar && followsNeighbours(lines, line, id),
+  );
+}
+
+/** An identity of version 0 has no prefix. Its neighbours serve instead if they have a unique line, or start the file. */
+function hasSamePrefix(lines: Lines, id: LineId): boolean {
+  const { position, before, prefix } = id;
+  if (prefix !== undefined) return lines.prefixes[position + 1] === prefix;
+  if (lines.keys[position] !== id.key || !followsNeighbours(lines, position, id) || hasOtherReply(lines, id))
+    return false;
+  return position === before.length || before.some((key) => indicesOf(lines.shortKeys, key).length === 1);
+}
+
+function followsNeighbours({ shortKeys }: Lines, line: number, { before }: LineId): boolean {
+  return before.every((key, k) => shortKeys[line - before.length + k] === key);
+}
+
+function hasOtherReply({ table, shortKeys }: Lines, { position, after }: LineId): boolean {
+  const reply = table.replies?.[position] ?? -1;
+  const stored = after[reply - position - 1];
+  return stored !== undefined && stored !== shortKeys[reply];
+}
+
+/**
+ * Whether the nearest unique neighbour on one side speaks against a line, as it does after exchanges have changed their
+ * order: it has passed the line, or a twin has kept it and the lines up to it.
+ */
+function isContested({ keys, shortKeys }: Lines, id: LineId, line: number): boolean {
+  const hasOwnText = id.twinBar === 0 && keys[line] === id.key;
+  const passage = [...id.before, ...id.after];
+  const isUnique = (key: number): boolean =>
+    passage.indexOf(key) === passage.lastIndexOf(key) && indicesOf(shortKeys, key).length === 1;
+  const contests = (neighbours: readonly number[], direction: 1 | -1): boolean => {
+    const distance = neighbours.findIndex(isUnique) + 1;
+    if (distance === 0) return false;
+    const neighbour = shortKeys.indexOf(neighbours[distance - 1]!);
+    if (!hasOwnText && (neighbour - line) * direction <= 0) return true;
+    const twin = neighbour - direction * distance;
+    const isKept = (key: number, k: number): boolean => shortKeys[twin + direction * (k + 1)] === key;
+    return twin !== line && keys[twin] === id.key && neighbours.slice(0, distance).every(isKept);
+  };
+  return contests(id.before.toReversed(), -1) || contests(id.after, 1);
 }
 
 /** Whether the file is unchanged, or has only got lines at its end. */
@@ -66,12 +133,13 @@ function byOutline(lines: Lines, id: LineId, outline: readonly number[]): number
   return isReworded && hashOfOutline(lines, outline, -1) === id.outline ? gap : undefined;
 }
 
-/** A replacement or a translation rewords many lines, and keeps all their shapes. So does a swap of two similar lines. */
-function isInPlace(lines: Lines, id: LineId, candidates: readonly Candidate[] = []): boolean {
+/**
+ * A replacement or a translation rewords many lines, and keeps all their shapes. A swap of two exchanges keeps the shapes
+ * too, so the position decides only if no line has the old text.
+ */
+function isRewordedInPlace(lines: Lines, id: LineId): boolean {
   if (lines.count !== id.count || lines.allShapes !== id.allShapes) return false;
-  if (!lines.keys.includes(id.key)) return isNewText(lines, id.position, id);
-  const twin = candidates.find(({ line, isTwin }) => isTwin && line === id.position);
-  return twin !== undefined && candidates.every(({ looseScore }) => looseScore <= twin.looseScore);
+  return !lines.keys.includes(id.key) && isNewText(lines, id.position, id);
 }
 
 function byNeighbours(lines: Lines, id: LineId, alignment: Alignment | undefined): number | undefined {

@@ -1,16 +1,17 @@
 /** Computes the identity of a line. */
 import { MATCH, align, fullScoreOf } from './alignment';
 import type { Candidate } from './alignment';
+import { exchangeAround } from './exchange';
 import type { LineId, LoggedTimes, Passage } from './line-id';
 import type { LineTable } from './line-table';
-import { hashOfOutline, indicesOf, outlineOf, shortLinesOf } from './short-lines';
+import { hasTwin, hashOfOutline, indicesOf, outlineOf, shortLinesOf } from './short-lines';
 import type { Lines } from './short-lines';
 
 /** A side of a passage ends after this many lines, or after this many that have no twin. */
 const MAX_NEIGHBOURS = 12;
 const MAX_UNIQUE_NEIGHBOURS = 3;
 
-export function identifyLine(table: LineTable, position: number): Omit<LineId, 'offset'> {
+export function identifyLine(table: LineTable, position: number): Omit<LineId, 'offset'> & { readonly prefix: number } {
   const lines = shortLinesOf(table);
   const { count, allShapes } = lines;
   const passage = {
@@ -39,15 +40,18 @@ export function identifyLine(table: LineTable, position: number): Omit<LineId, '
     twinBar: twins.length === 0 ? 0 : barOf(true),
     rewordingBar: barOf(false),
     times: timesOf(lines, position, twins),
+    prefix: lines.prefixes[position + 1]!,
+    exchange: exchangeAround(lines, position),
   };
 }
 
 /** Returns the nearest line first. */
-function neighboursOf({ keys, shortKeys, count }: Lines, position: number, direction: 1 | -1): number[] {
+function neighboursOf(lines: Lines, position: number, direction: 1 | -1): number[] {
+  const { keys, shortKeys, count } = lines;
   const neighbours: number[] = [];
   let unique = 0;
   for (let line = position + direction; line >= 0 && line < count; line += direction) {
-    if (keys.indexOf(keys[line]!) === keys.lastIndexOf(keys[line]!)) unique++;
+    if (!hasTwin(lines, keys[line]!)) unique++;
     if (neighbours.push(shortKeys[line]!) === MAX_NEIGHBOURS || unique === MAX_UNIQUE_NEIGHBOURS) break;
   }
   return neighbours;

@@ -27,6 +27,17 @@ export interface LineId extends Passage {
   readonly offset: number;
   /** Present if the line's time tells it from its twins. */
   readonly times?: LoggedTimes | undefined;
+  /** The hash of all lines up to this one. Absent in version 0 of the format. */
+  readonly prefix?: number | undefined;
+  /** The request and the reply around the line (exchange.ts). Absent in version 0 of the format. */
+  readonly exchange?: Exchange | undefined;
+}
+
+export interface Exchange {
+  /** The numbers of its lines before and after the identified line. */
+  readonly before: number;
+  readonly after: number;
+  readonly hash: number;
 }
 
 export interface LoggedTimes {
@@ -41,25 +52,31 @@ export interface LoggedTimes {
 export const DIGITS = { long: 6, short: 3 } as const;
 
 const { long, short } = DIGITS;
-/** The numbers, the hashes of the line and the file, the neighbours before and after it, and the times. */
-const FORM = /^((?:[\da-z]{1,6}\.){6})([\da-z]{24})\.((?:[\da-z]{3})*)\.((?:[\da-z]{3})*)\.([\da-z]{15})?0$/;
+/**
+ * The numbers, the hashes of the line and the file, the neighbours before and after it, and the times. Version 1 adds
+ * the prefix and the exchange. The final digit is the version. It also keeps a link from ending with a dot.
+ */
+const FORM =
+  /^((?:[\da-z]{1,6}\.){6})([\da-z]{24})\.((?:[\da-z]{3})*)\.((?:[\da-z]{3})*)\.([\da-z]{15})?(?:0|-([\da-z]{6})([\da-z]{8})?1)$/;
 
-export function formatLineId(id: LineId): string {
-  const { times } = id;
+export function formatLineId(id: LineId & { readonly prefix: number }): string {
+  const { times, exchange } = id;
+  const logged = times === undefined ? '' : joined([times.own, times.lastLine], long) + joined([times.first], short);
+  const around =
+    exchange === undefined ? '' : joined([exchange.before, exchange.after], 1) + joined([exchange.hash], long);
   const numbers = [id.position, id.count, id.outlinePosition, id.twinBar, id.rewordingBar, id.offset];
   return [
     ...numbers.map((number) => number.toString(36)),
     joined([id.key, id.allKeys, id.outline], long) + joined([id.shape, id.allShapes], short),
     joined(id.before, short),
     joined(id.after, short),
-    // The final digit is the version of this format. It also keeps a link from ending with a dot.
-    `${times === undefined ? '' : joined([times.own, times.lastLine], long) + joined([times.first], short)}0`,
+    `${logged}-${joined([id.prefix], long)}${around}1`,
   ].join('.');
 }
 
 /** Returns undefined for a damaged identity. */
 export function parseLineId(text: string): LineId | undefined {
-  const [, numbers, hashes = '', before = '', after = '', times] = FORM.exec(text) ?? [];
+  const [, numbers, hashes = '', before = '', after = '', times, prefix, exchange] = FORM.exec(text) ?? [];
   if (numbers === undefined) return undefined;
   const [position = 0, count = 0, outlinePosition = 0, twinBar = 0, rewordingBar = 0, offset = 0] = numbers
     .split('.')
@@ -82,7 +99,14 @@ export function parseLineId(text: string): LineId | undefined {
     before: split(before, short),
     after: split(after, short),
     times: times === undefined ? undefined : { own, lastLine, first },
+    prefix: prefix === undefined ? undefined : Number.parseInt(prefix, 36),
+    exchange: exchange === undefined ? undefined : parseExchange(exchange),
   };
+}
+
+function parseExchange(text: string): Exchange {
+  const [before = 0, after = 0] = split(text, 1);
+  return { before, after, hash: Number.parseInt(text.slice(2), 36) };
 }
 
 function joined(hashes: readonly number[], digits: number): string {

@@ -17,6 +17,10 @@ export interface LineTable {
   readonly undecodedKeys: Int32Array;
   /** 0 for a line without a time. */
   readonly times: Int32Array;
+  /** In a story, the line of the reply to each request. -1 for any other line. */
+  readonly replies?: Int32Array;
+  /** Set if no arrow is dashed, so that only the order of the arrows suggests the replies. */
+  readonly areRepliesGuessed?: boolean;
 }
 
 /** A reader infers the date of some logs from their other lines, so only the time of day is hashed. */

@@ -68,6 +68,10 @@ export function indicesOf(column: Uint32Array | Int32Array, value: number): numb
   return found;
 }
 
+export function hasTwin({ keys }: Lines, key: number): boolean {
+  return keys.indexOf(key) !== keys.lastIndexOf(key);
+}
+
 /** Returns the lines that equal a line of the passage. */
 export function outlineOf({ shortKeys, keys }: Lines, { key, before, after }: Passage): number[] {
   const isNeighbour = new Uint8Array(valueCount(short));

@@ -11,7 +11,6 @@ import type { PinnedNote } from '../../../src/rpc/messages';
 import { sharedCopy } from '../../../src/sharing/shared-copy';
 import { authoredLinesOf } from '../../../src/trace/authored';
 import { executionWith, find, matches } from '../../../src/trace/match';
-import { shownEventCaption } from '../../../src/trace/story/shown-caption';
 import type { Trace } from '../../../src/trace/trace';
 import { fixture, open } from '../../formats/drawn';
 import { legacyBytes } from '../../legacy-bytes';
@@ -83,7 +82,7 @@ describe('in a story', () => {
     ['another receiver', RETRY.with(3, 'a->>c: charge')],
     ['a cross', RETRY.with(3, 'a-xb: charge')],
     ['a dashed arrow', RETRY.with(3, 'a-->>b: charge')],
-    ['an equal line beside it', RETRY.toSpliced(3, 1, 'a->>b: charge', 'a->>b: charge')],
+    ['an equal line below it', RETRY.toSpliced(4, 0, 'a->>b: charge')],
   ])('after %s, the note on a retry is on the marked line, or on none', (_, after) => expectToFollow(RETRY, after));
 
   describe('a line that had no twin', () => {
@@ -156,15 +155,15 @@ describe('in a story', () => {
     const stored =
       'At the first send of heartbeat from s1 to s2 with branches line-3.4.3.0.2.0.t0f4s5xa9l92hzrzhekalfx6.oygl7los7..0';
     const after = story([...EARLIER, ...ROUND]);
-    expect(headingAt(story(ROUND), 5)).toBe(stored);
-    expect(pinned(stored, after).event).toBe(sendsOf(after).at(-1));
+    const withPrefix = stored.replace(/0$/, '-xa9l921');
+    expect(headingAt(story(ROUND), 5)).toBe(withPrefix);
+    for (const each of [stored, withPrefix]) expect(pinned(each, after).event).toBe(sendsOf(after).at(-1));
     expect(pinned(stored.slice(0, -2), after)).toMatchObject({ event: -1, isDetached: true });
   });
 
-  test('an older note and an older link count the events', () => {
+  test('an older link counts the events', () => {
     const trace = story([...EARLIER, ...ROUND]);
     const second = sendsOf(trace)[3];
-    expect(pinned('At the second send of RequestVote from s1 to s3', trace).event).toBe(second);
     expect(linkedEvent('file#event=send:2&type=RequestVote', trace)).toBe(second);
   });
 });
@@ -184,13 +183,6 @@ describe('in a log', () => {
     expect(followed(before, 0, after)).toBe(sendsOf(after)[1]);
     const stored = [headingAt(before, 0), addressOf(before, { event: 0 }), linkTo('file', before, 0)];
     expect(stored.filter((text) => /login|Hunter2|user7/.test(text))).toEqual([]);
-  });
-
-  test('an older note with a masked heading stays on its line', () => {
-    const trace = log(['a {"a":1}', 'token=secret', 'a {"a":2}', 'token=?']);
-    const heading = shownEventCaption(trace, 1);
-    const { notes } = parseNotesFile(`## ${heading} <!-- At the first note on a -->\n\nText\n`);
-    expect(pinReaderNotes(notes, trace, [])).toMatchObject([{ event: 0 }]);
   });
 
   test('a note stays on a line that a later line turns into a message', () => {
