@@ -43,8 +43,8 @@ export function* plantUmlStatements(lines: readonly SourceLine[]): Generator<Sta
       else open = { first: line, kind, inner: [] };
     } else if (open.kind.end.test(line.text)) {
       const { first, kind, inner } = open;
-      const text = `${first.text} : ${withoutStyles(inner.join(' '))}`;
-      yield kind.isText === true ? { ...first, text, textLines: inner.map(withoutStyles) } : first;
+      const text = `${first.text} : ${withoutStyles(inner.join('\\n'))}`;
+      yield kind.isText === true ? { ...first, text } : first;
       open = undefined;
     } else open.inner.push(line.text);
   }

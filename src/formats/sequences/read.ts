@@ -29,7 +29,7 @@ const MERMAID: Dialect = {
   title: 'Mermaid',
   start: /^(?:[^\S\n]|>){0,200}(?:<(?:pre|div) [^<>\n]{1,200}> ?)?sequenceDiagram\b/m,
   end: /^\s*(?:```|~~~|:::|<\/(?:pre|div)>)/,
-  comment: /^%%(?!\{)/,
+  comment: /^%%?(?!%?\{)/,
   parse: parseMermaid,
   createInterpreter: createMermaidInterpreter,
   createNumbering: createMermaidNumbering,
@@ -99,7 +99,7 @@ function readSequence(dialect: Dialect, options: ReadOptions): TraceReader {
       diagrams.push(yield* parseDiagram({ name, title: diagramTitle(lines, source) }, source, dialect));
     }
     const offers = offersOf(diagrams);
-    const selected = offers[offers.length > 1 ? context.selectExecution(offers.map(labelOf)) : 0];
+    const selected = selectOffer(offers, context);
     if (selected === undefined) return;
     const { diagram } = selected;
     if (diagram.isIncomplete) context.hole(INCOMPLETE_DIAGRAM);
@@ -115,6 +115,16 @@ function readSequence(dialect: Dialect, options: ReadOptions): TraceReader {
     yield* buildTrace(diagram, isWhole ? undefined : selected, declarations, context);
   });
   return withDecoding(reader);
+}
+
+function selectOffer(offers: readonly Offer[], context: ReadContext): Offer | undefined {
+  if (offers.length <= 1) return offers[0];
+  // The executions beyond the limit were not counted.
+  const isTruncated = offers.some(({ diagram }) => diagram.isTruncated);
+  const index = context.selectExecution(offers.map(labelOf), isTruncated ? Infinity : offers.length);
+  if (isTruncated && index >= offers.length)
+    context.error(`execution ${index + 1} cannot be opened; the limit is ${MAX_EXECUTIONS} executions of a diagram`);
+  return offers[index];
 }
 
 /** Returns the id and the lane of each participant of the diagram that has a 1-based line, without that line's own. */

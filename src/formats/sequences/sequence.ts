@@ -2,6 +2,7 @@
 import type { ArrowStyle, AuthoredLine, AuthoredStep, NotePlace } from '../../trace/authored';
 import type { RawEvent } from '../events/raw-event';
 import type { AuthoredParticipant } from '../../trace/authored-diagram';
+import { NAMED_ENTITIES } from './entities';
 
 /** A statement that starts, divides or ends a block. A `frame` affects only the appearance, but also has an end. */
 export type BlockMarker = 'start' | 'frame' | 'divider' | 'end';
@@ -17,8 +18,6 @@ export interface Statement extends SourceLine {
   readonly marker?: BlockMarker | undefined;
   /** True if the statement starts a multi-line construct that has no end. */
   readonly isUnclosed?: boolean;
-  /** The lines of a multi-line note. `text` joins them with spaces. */
-  readonly textLines?: readonly string[];
   readonly step?: AuthoredStep;
 }
 
@@ -186,10 +185,6 @@ export function createSequenceBuilder(declared: SequenceBuilder['laneById'] = ne
   };
 }
 
-const ENTITIES: ReadonlyMap<string, string> = new Map(
-  Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: ' ', semi: ';', num: '#', colon: ':' }),
-);
-
 const LINE_BREAK = /<br\s{0,3}\/?>|\\n/gi;
 
 /** Like `labelText`, but splits the text at its line breaks. */
@@ -214,7 +209,7 @@ function unquoted(text: string): string {
 function decoded(text: string): string {
   return text
     .replace(/(?:&?#|&(?=[a-z]))(\w{1,8});/g, (entity, name: string) => {
-      if (!/^\d+$/.test(name)) return ENTITIES.get(name) ?? entity;
+      if (!/^\d+$/.test(name)) return NAMED_ENTITIES.get(name) ?? entity;
       return Number(name) <= 0x10ffff ? String.fromCodePoint(Number(name)) : entity;
     })
     .replace(/\u00a0/g, ' ')
