@@ -7,6 +7,7 @@ import type { Inline } from '../../rpc/messages';
 import { inlineText } from '../markdown/inline';
 import { isAmbiguous, withoutObsidianComments } from '../markdown/obsidian-comments';
 import { titlesInPath } from './chapter-titles';
+import { isBibliographyEntry } from './citations';
 import { figuresOf } from './figures';
 import type { Figure } from './figures';
 import { shownLines } from './shown-lines';
@@ -58,6 +59,8 @@ const SOURCE_LINE = /^[*_]*(?:sources?|источники?)[*_]*:/i;
 const ATTRIBUTE_LIST = /^\{:[^{}]*\}$/;
 /** A link, a tag such as `#Riak`, or a block id such as `^2864e8`. */
 const LINK_OR_TAG = /(?:(?:see|см\.) )?\[[^[\]]*\]\([^()]*\)|[#^][\wа-яё/-]+/gi;
+/** A line of Obsidian's tags, with or without a label. A number such as `#1` is no tag. */
+const TAG_LINE = /^(?:[*_]*(?:tags?|теги|тэги)[*_]*:+[*_]*\s*)?(?:#\d*[\p{L}_][\p{L}\p{N}_/-]*(?:[\s,]+|$))+$/iu;
 /** Matches a sentence that ends with its only bold term, as in “Another anomaly: **write skew**.” */
 const ANNOUNCEMENT = /^[^*_.]+(\*\*|__)[^*_]+\1[.:]$/;
 const EMPHASIZED_LINE = /^(?:(\*{1,3})[^*]+\1|(_{1,3})[^_]+\2):?$/;
@@ -160,6 +163,7 @@ function groupWrapped(lines: readonly ShownLine[]): ShownLine[][] {
 
 function isWrapped({ text, isLastOfBlock, end }: ShownLine, next: ShownLine): boolean {
   if (isLastOfBlock || end !== next.line || markersOf(next.markers).bullet !== '') return false;
+  if (TAG_LINE.test(text) || TAG_LINE.test(next.text)) return false;
   return text.length >= MIN_WRAPPED_CHARS && !isTableRow(text) && !EMPHASIZED_LINE.test(text);
 }
 
@@ -182,8 +186,11 @@ export function isQuotable(block: StudyBlock): boolean {
   return block.isFileName !== true && !isTableRow(block.text) && !isMetadata(block);
 }
 
-function isMetadata(block: StudyBlock): boolean {
-  return SOURCE_LINE.test(block.text) || ATTRIBUTE_LIST.test(block.text) || isNavigation(block);
+/** Whether a block only describes or classifies the text, or names its sources. */
+export function isMetadata(block: StudyBlock): boolean {
+  const { text, isHeading } = block;
+  if (SOURCE_LINE.test(text) || ATTRIBUTE_LIST.test(text) || isNavigation(block)) return true;
+  return !isHeading && (TAG_LINE.test(text) || isBibliographyEntry(text));
 }
 
 /** Whether a paragraph has only links and tags. */
@@ -228,7 +235,8 @@ export function blocksBelow(blocks: readonly StudyBlock[], at: number, maxChars 
 export function explanationOf(blocks: readonly StudyBlock[], at: number): StudyBlock[] {
   const [block, next] = [blocks[at]!, blocks[at + 1]];
   if (isTitle(block)) return blocksBelow(blocks, at, MAX_SECTION_CHARS);
-  const isParagraph = (each: StudyBlock): boolean => each.depth === PARAGRAPH_DEPTH && isProse(each);
+  const isParagraph = (each: StudyBlock): boolean =>
+    each.depth === PARAGRAPH_DEPTH && isProse(each) && !isMetadata(each);
   const isIntroduction = block.text.length < MIN_SECTION_CHARS && isParagraph(block);
   const keepsSubject = ({ text }: StudyBlock): boolean => PROBLEM.test(block.text) || !NEW_SUBJECT.test(text);
   const continues = isIntroduction && next !== undefined && isParagraph(next) && keepsSubject(next);
@@ -243,7 +251,7 @@ export function blocksFollowing(blocks: readonly StudyBlock[], at: number): Stud
   let chars = block.text.length;
   for (let k = at + 1; k < blocks.length && chars < MIN_SECTION_CHARS; k++) {
     const next = blocks[k]!;
-    if (next.depth < block.depth || !isProse(next) || NEW_SUBJECT.test(next.text)) break;
+    if (next.depth < block.depth || !isProse(next) || isMetadata(next) || NEW_SUBJECT.test(next.text)) break;
     following.push(next);
     chars += next.text.length;
   }

@@ -16,6 +16,7 @@ import {
   blocksFollowing,
   explanationOf,
   isListOfTerms,
+  isMetadata,
   isProse,
   isQuotable,
   isTableRow,
@@ -72,7 +73,7 @@ const CITED_TITLE = /\s[-–—]\s/;
 const PLAN_HEADING =
   /(?<![a-zа-я])(?:plan|agenda|topics|terms|discuss(?:ion)?|meeting|week|план|повестка|темы|термины|обсу[а-я]+|встреча|неделя)(?![a-zа-я])/i;
 const REFERENCES_HEADING =
-  /^[^a-zа-я]*(?:(?:useful )?links|references|(?:re)?sources|docs|(?:\S+ )?papers|see also|further reading|chapters|(?:table of )?contents?|(?:полезные )?ссылки|источники|см\. также|литература|содержание|оглавление)[^a-zа-я]*$/i;
+  /^[^a-zа-я]*(?:(?:useful )?links|references|(?:re)?sources|docs|(?:\S+ )?papers|see also|further reading|bibliography|works cited|chapters|(?:table of )?contents?|(?:полезные )?ссылки|источники|см\. также|(?:список )?литератур[аы]|библиография|содержание|оглавление)[^a-zа-я]*$/i;
 
 export function createStudyReader(gallery: Gallery, puzzles: readonly NamedPuzzle[]): StudyReader {
   const names = indexNames(gallery, puzzles);
@@ -163,10 +164,11 @@ function mayBeAbout(name: Name, scenario: GalleryScenario): boolean {
   return relevanceOf(name, scenario, firstInChapter === scenario) !== undefined;
 }
 
-/** Whether a block only refers to another text: an address, or an entry of a table of contents or of a reading list. */
+/** Whether a block only refers to another text: an address, tags, or an entry of a table of contents or of a reading list. */
 function isReference(block: StudyBlock, next: StudyBlock | undefined): boolean {
   const { text, heading, bullet, isHeading } = block;
   if (REFERENCES_HEADING.test(heading)) return true;
   if (isHeading) return CITED_TITLE.test(text) && next?.text.startsWith('http') === true;
+  if (isMetadata(block)) return true;
   return (bullet !== '' && CONTENTS_ENTRY.test(text)) || (LINK.test(text) && !isProse(block));
 }

@@ -35,6 +35,29 @@ describe.each(LINE_ENDINGS)('with %s', (_name, ending) => {
     return { ...rest, html: blocksHtml(blocks) };
   }
 
+  test.each([
+    '#writeSkew #consistency',
+    '- #write-skew #isolation/snapshot',
+    '**Tags:** #writeSkew, #транзакции',
+    '[28] Hal Berenson and Jim Gray: “Write skew in snapshot isolation,” at ACM SIGMOD, May 1995.',
+    '1. Alan Fekete, Elizabeth O’Neil, et al.: “Write skew in snapshot isolation,” ACM TODS, June 2005.',
+    '- Fekete, A., & Shasha, D. (2005). *Write skew in snapshot isolation*. ACM Transactions on Databases.',
+    'Write skew in snapshot isolation. ACM TODS, volume 30, pages 492–528, June 2005.',
+  ])('%s is not quoted', (line) => {
+    const prose = 'Write skew occurs when two doctors go off call at the same time.';
+    expect(passagesOf('isolation-write-skew', `# Notes\n\n${line}\n`)).toEqual([]);
+    for (const heading of ['Write skew', 'Notes'])
+      expect(quoted('isolation-write-skew', `## ${heading}\n\n${prose}\n\n${line}\n`).html).toBe(`<p>${prose}</p>`);
+  });
+
+  test.each([
+    'Write skew is problem #1 of snapshot isolation, see #transactions',
+    'Write skew was described by Berenson and Gray in 1995, in “A Critique of ANSI SQL Isolation Levels” [28].',
+    'Write skew was described in 1995, and the book explains it on pages 246–251.',
+  ])('%s is quoted', (line) => {
+    expect(quoted('isolation-write-skew', `# Notes\n\n${line}\n`).html).toBe(`<p>${line}</p>`);
+  });
+
   test('a quotation has labels for an alert and a footnote', () => {
     const markdown = '## Write skew\n\nBoth doctors leave.[^1]\n\n> [!NOTE]\n> Use a lock.\n\n[^1]: Gray.';
     expect(quoted('isolation-write-skew', markdown).html).toBe(
