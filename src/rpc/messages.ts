@@ -101,6 +101,10 @@ export interface PinnedNote {
   readonly was?: string;
   /** Set with `was` if an edit of a story or a log has removed the note's line, or has made it ambiguous. */
   readonly isDetached?: true;
+  /** Set with `was` if the note does not store its line in a story or a log, and the reader must confirm its step. */
+  readonly likely?: LikelyStep;
+  /** The stored heading of such a note, if it has no event in this execution of a story. It may have one in another. */
+  readonly heading?: string;
   /** The stored heading, if it is not the caption of the note's step. The run may have changed since. */
   readonly writtenAt?: string;
   /** The note's location as run-independent text (src/notes/user/location-heading.ts). Absent for the whole run. */
@@ -113,6 +117,14 @@ export interface PinnedNote {
   readonly isInNotesFile?: true;
   /** Set if Git ignores the note's file. */
   readonly isPrivate?: true;
+}
+
+export interface LikelyStep {
+  readonly event: number;
+  readonly until?: number;
+  /** The number of steps that fit the note's heading, and the position of this one among them, from 1. */
+  readonly count: number;
+  readonly rank: number;
 }
 
 /** The target of a note that is being written. */

@@ -530,12 +530,23 @@ describe('a recording', () => {
       const notes = ORDINALS.map((nth, k) => `## At the ${nth} send of ok from b to a\n\n*— Anna*\n\n${texts[k]}\n`);
       openWindow({ 'a.mmd': story(...LINES), 'a.mmd.anna.notes.md': ['# [Run](a.mmd)\n', ...notes].join('\n') });
       const page = await openRecording('a.mmd', SEQUENCE);
+      const older = textOf('a.mmd.anna.notes.md');
+      await confirm(page);
       await insertRecording();
+      await write('a.mmd.anna.notes.md', older);
       for (const nth of ORDINALS) {
         const address = `At the ${nth} send from b to a with name hash:c00edc`;
         await edit(/At the \w+ send of ok .* -->/, `${address} -->`, 'incident.md');
       }
       return page;
+    }
+
+    async function confirm(page: Page): Promise<void> {
+      for (const k of page.notes.keys()) {
+        const { text = '', likely } = page.notes[k]!;
+        const place = { on: 'event', event: likely!.event } as const;
+        await settled(page.saveNote({ note: nameNote(page.notes, k), text, author: 'Anna', date: '', place }));
+      }
     }
 
     const remarkEvents = (): number[] =>
@@ -547,7 +558,7 @@ describe('a recording', () => {
       ['after the edit', ['x', 'x']],
     ])('gets the line of its note at a refresh %s, with the texts %j', async (time, texts) => {
       const page = await insertOlder(texts);
-      for (const [k, text] of texts.entries()) await run('editNote', { note: nameNote(page.notes, k), text });
+      await confirm(page);
       await edit('Anna:** x', 'Anna:** x, edited', 'incident.md');
       if (time === 'before the edit') await refresh('incident.md');
       await write('a.mmd', EDITED);
@@ -558,11 +569,24 @@ describe('a recording', () => {
       expect([drawnLetters('incident.md'), window.alerts]).toEqual([['AB'], []]);
     });
 
-    test('stays as it is while its note has no line identity', async () => {
+    test('keeps its text, and has no mark, while its note is not confirmed', async () => {
       await insertOlder(['x', 'y']);
       const before = textOf('incident.md');
       await refresh('incident.md');
-      expect([textOf('incident.md'), drawnLetters('incident.md')]).toEqual([before, ['AB']]);
+      expect([textOf('incident.md'), drawnLetters('incident.md')]).toEqual([before, ['']]);
+      expect(window.alerts.splice(0)).toEqual([expect.stringContaining('Remark A at line')]);
+    });
+
+    test('gets a letter after a confirmation if it was inserted before that', async () => {
+      const notes = '# [Run](a.mmd)\n\n## At the second send of ok from b to a\n\n*— Anna*\n\nx\n';
+      openWindow({ 'a.mmd': story(...LINES), 'a.mmd.anna.notes.md': notes });
+      const page = await openRecording('a.mmd', SEQUENCE);
+      await insertRecording();
+      expect(textOf('incident.md')).not.toContain('line-');
+      await confirm(page);
+      window.pickItems = (items) => items;
+      await refresh('incident.md');
+      expect([rendered('incident.md'), drawnLetters('incident.md')]).toEqual([['A · Anna: x'], ['A']]);
     });
   });
 

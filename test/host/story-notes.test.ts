@@ -51,46 +51,32 @@ test('a note follows its line, has no step without it, and returns with it', asy
   expect(page().notes).toMatchObject([{ text: 'Edited', event: RETRIED }]);
 });
 
-test('an older note gets the identity of its line when it is edited', async () => {
-  await openStory('## At the second send of charge from alice to shop\n\n*— Anna*\n\nOlder\n');
-  expect(page().notes).toMatchObject([{ event: RETRIED }]);
-  await run('editNote', { note: nameNote(page().notes, 0), text: 'Edited' });
-  await write([...EARLIER, ...RETRY]);
-  expect(page().notes).toMatchObject([{ text: 'Edited', event: RETRIED + 4 }]);
-});
-
-describe('an older note in an open story', () => {
-  const OLDER =
-    '## alice sends “charge” to shop <!-- At the second send of charge from alice to shop -->\n\n*— Anna*\n\nOlder\n';
+describe('an older note', () => {
+  const older = (location: string): string =>
+    `## alice sends “charge” to shop <!-- ${location} -->\n\n*— Anna*\n\nOlder\n`;
   const stored = (): string => window.disk.read(NOTES);
+  const edit = () => run('editNote', { note: nameNote(page().notes, 0), text: 'Edited' });
 
-  test('follows its line, and stores that line only on request', async () => {
-    await openStory(OLDER);
-    const before = stored();
+  test('on the only line that fits gets its identity when it is edited', async () => {
+    await openStory(older('At the first send of charge from alice to shop'));
+    await write(ATTEMPT);
+    expect(page().notes).toMatchObject([{ event: 0 }]);
+    await edit();
+    await write([...EARLIER, ...ATTEMPT]);
+    expect(page().notes).toMatchObject([{ text: 'Edited', event: 4 }]);
+  });
+
+  test('on one of two equal lines gets an identity only when its step is confirmed', async () => {
+    await openStory(older('At the second send of charge from alice to shop'));
+    await edit();
+    expect(page().notes).toMatchObject([{ text: 'Edited', event: -1, likely: { event: RETRIED } }]);
+    expect(stored()).not.toContain('line-');
+
+    const place = { on: 'stretch', event: RETRIED, until: RETRIED } as const;
+    await settled(
+      page().saveNote({ note: nameNote(page().notes, 0), text: 'Edited', author: 'Anna', date: '', place }),
+    );
     await write([...EARLIER, ...RETRY]);
-    await write([...EARLIER, ...EARLIER, ...RETRY]);
-    expect(page().notes).toMatchObject([{ text: 'Older', event: RETRIED + 8 }]);
-    expect([stored(), window.alerts]).toEqual([before, [expect.stringContaining('will move 1 older note')]]);
-
-    await settled(window.offers[0]!.select());
-    expect(stored().replace(/ with branches line-\S+/, '')).toBe(before);
-    await settled(window.tabs.close(window.tabs.tabs[0]!));
-    await settled(window.execute('vscode.openWith', FILE, RECORDING));
-    expect(page().notes).toMatchObject([{ text: 'Older', author: 'Anna', event: RETRIED + 8 }]);
-  });
-
-  test('has no step without its line, and can be attached again', async () => {
-    await openStory(OLDER);
-    await write([...EARLIER, ...RETRY.toSpliced(3, 1)]);
-    expect(page().notes).toMatchObject([{ event: -1, isDetached: true }]);
-    const note = { note: nameNote(page().notes, 0), text: 'Older', author: 'Anna', date: '' };
-    await settled(page().saveNote({ ...note, place: { on: 'event', event: 0 } }));
-    expect(page().notes).toMatchObject([{ text: 'Older', event: 0 }]);
-  });
-
-  test('causes no warning if the edit does not move it', async () => {
-    await openStory(OLDER);
-    await write(['shop->>bank: hello', ...RETRY, ...ATTEMPT]);
-    expect([page().notes, window.alerts]).toMatchObject([[{ event: RETRIED + 2 }], []]);
+    expect([page().notes, window.alerts]).toMatchObject([[{ text: 'Edited', author: 'Anna', event: RETRIED + 4 }], []]);
   });
 });

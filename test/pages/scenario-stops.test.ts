@@ -264,6 +264,21 @@ test('a note that has lost its line offers the current step', async () => {
   await card.getByRole('button', { name: 'step 7' }).waitFor();
 });
 
+test('a note without a line identity offers its likely step', async () => {
+  const run = await hostedScenario({ text: NOTED });
+  const likely = { event: violationOf(run), count: 2, rank: 2 };
+  const note = { event: -1, text: 'Mine', was: 'at “A step”', likely, isInNotesFile: true } as const;
+  view = await stage.open({ scene: 'none', first: true, query: '&story&track-work', width: 924, height: 595 });
+  await showHosted(view, { ...run, notes: [...run.notes, note] }, false);
+  await view.tab('Notes');
+  const card = view.page.locator('fl-notes-panel fl-note-card', { hasText: 'Mine' });
+  await card.getByText('It probably belongs to').waitFor();
+  await view.screenshot('note-likely');
+  await card.getByRole('button', { name: 'Confirm' }).click();
+  await card.getByText('It probably belongs to').waitFor({ state: 'detached' });
+  expect(await card.getByRole('button', { name: 'step 7' }).count()).toBe(1);
+});
+
 test('the player has one address for the last step, and one for the ending', async () => {
   await openPlayer(NOTED);
   await expectAfterKey(player, PLAYER.text, 'End', 'Result, at step 7');

@@ -18,7 +18,7 @@ import { createComponents } from './components';
 import type { Components } from './components';
 import { addHostBanner } from './header/host-banner';
 import { createKeyHandler } from './keyboard/keys';
-import { runNoteAction } from './note-actions';
+import { confirmNote, runNoteAction } from './note-actions';
 import { manageNoteFocus } from './keyboard/note-focus';
 import { persistViewState } from './persist-view-state';
 import { scheduleRenders } from './render-scheduler';
@@ -202,6 +202,7 @@ function handlePanelEvents(root: HTMLElement, services: Services, components: Co
   on('preview-mermaid', () => exporter.exportView('previewMermaid'));
   on('go', ({ index }) => store.goTo(index));
   on('write-note', (action) => runNoteAction(services, side, action));
+  on('confirm-note', ({ note }) => void confirmNote(services, note));
   on('go-to-source', () => transport.send({ type: 'goToSource' }));
   on('open-folder', () => transport.send({ type: 'openFolder' }));
   on('open-passage', ({ index }) => transport.send({ type: 'openPassage', index }));

@@ -1,5 +1,6 @@
 /** Adds, edits or deletes a note. The page opens the form itself, because the user types before the host responds. */
 import { findNote } from '../../src/rpc/named-note';
+import type { NamedNote } from '../../src/rpc/named-note';
 import type { NoteOffer } from '../../src/rpc/note-draft';
 import { isComparison } from '../store/run/one-run';
 import { eventToAnnotate } from '../store/steps/lesson';
@@ -22,6 +23,21 @@ export function runNoteAction(
   const offer = offerFor(run, step, { ...action, attaches });
   if (offer !== undefined) side.writeNote(offer);
   transport.send({ type: 'note', ...action, run: run.number, event: step, ...(offer && { isFormOpen: true }) });
+}
+
+/** Saves a note at its likely step, which gives it the identity of that line. */
+export async function confirmNote({ transport, store }: Services, named: NamedNote): Promise<void> {
+  const { run } = store;
+  const { likely, text = '', author = '', date = '' } = run?.notes[findNote(run.notes, named)] ?? {};
+  if (run === undefined || likely === undefined) return;
+  const { event, until = event } = likely;
+  const note = { note: named, text, author, date, place: { on: 'stretch', event, until } } as const;
+  const problem = await transport.request('writeNote', { run: run.number, note }).then(
+    (written) => written.problem,
+    (error: Error) => error.message,
+  );
+  if (problem === '') store.announce('The step of the note is confirmed');
+  else store.refuse(`Not confirmed: ${problem}`);
 }
 
 /** Returns undefined if the host handles the action: it first saves a received or a fetched trace. */

@@ -44,6 +44,8 @@ export interface PanelEvents {
     readonly note?: NamedNote;
     readonly attaches?: true;
   };
+  /** Store the likely step of a note as its location. */
+  'confirm-note': { readonly note: NamedNote };
   /** Give the keyboard to the note form. */
   'focus-note': Record<string, never>;
   /** Update the draft of a note. */

@@ -1,4 +1,4 @@
-/** A remark of 0.15.0 or earlier counts the events of a story or a log. It takes the line identity that its note gets. */
+/** An older remark counts the events of a story or a log. It takes the line identity that its note gets. */
 import type { EventRule } from '../../trace/match';
 import type { PinnedRemark } from './letters';
 import type { Remark } from './remark';
@@ -10,17 +10,16 @@ export function isCounted({ comment }: Pick<PinnedRemark, 'comment'>): boolean {
   return rule !== undefined && rule.line === undefined;
 }
 
-/** Returns the note of a counted remark, if that note stores a line identity. `remarks` are all remarks of the place. */
+/** Returns the note of a counted remark, if the line of that note is known. `remarks` are all remarks of the place. */
 export function identifiedNoteOf(
   remark: PinnedRemark,
   remarks: readonly PinnedRemark[],
   notes: readonly Remark[],
 ): Remark | undefined {
   const note = isCounted(remark) ? sourceOf(remark, remarks, notes) : undefined;
-  return ruleAt(note?.pin ?? '')?.line !== undefined ? note : undefined;
+  return ruleAt(note?.address ?? '')?.line !== undefined ? note : undefined;
 }
 
-/** The story may have been edited since the insertion, so the remark's current event is the weakest evidence. */
 function sourceOf(
   remark: PinnedRemark,
   remarks: readonly PinnedRemark[],

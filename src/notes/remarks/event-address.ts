@@ -8,6 +8,7 @@ import type { PinnedNote } from '../../rpc/messages';
 import { find, matches } from '../../trace/match';
 import type { EventRule } from '../../trace/match';
 import type { Trace } from '../../trace/trace';
+import { findCountedEvent, onlyCountsEvents } from '../user/counted-event';
 import { fieldsOf, noteRuleFor } from '../user/event-rule';
 import { formatLocationHeading } from '../user/location-heading';
 import { sentSuffix } from '../user/sent-heading';
@@ -36,7 +37,7 @@ export function addressOfLocation(location: NoteLocation): string {
   return formatLocationHeading({ ...location, ...rules }) + sentSuffix(rules);
 }
 
-/** Returns -1 for a lane, for the whole run, and for an event that does not occur. */
+/** Returns -1 for a lane, for the whole run, for an event that does not occur, and for an unconfirmed one. */
 export function eventAt(trace: Trace, address: string, end: 'at' | 'until' = 'at'): number {
   const rule = parseAddress(address)?.[end];
   if (rule === undefined) return -1;
@@ -45,18 +46,35 @@ export function eventAt(trace: Trace, address: string, end: 'at' | 'until' = 'at
   const role = parseRole(words);
   if (span !== undefined && role !== undefined)
     return findSpanEvent(trace, { span: Number.parseInt(span, 36), ...role });
-  return findByPosition(trace, (counted) => findLabelled(counted, rule));
+  if (isUnconfirmedRule(trace, rule)) return -1;
+  return findByPosition(trace, (counted) => {
+    const labelled = withLabel(counted, rule);
+    return labelled === undefined ? -1 : find(counted, labelled);
+  });
 }
 
-function findLabelled(trace: Trace, rule: EventRule): number {
+/** Whether an address only counts the events of a story or a log, and several lines fit it. */
+export function isUnconfirmedAddress(trace: Trace, address: string): boolean {
+  const rule = parseAddress(address)?.at;
+  return rule !== undefined && isUnconfirmedRule(trace, rule);
+}
+
+function isUnconfirmedRule(trace: Trace, rule: EventRule): boolean {
+  const labelled = onlyCountsEvents(trace, rule) ? withLabel(trace, rule) : undefined;
+  const found = labelled && findCountedEvent(trace, labelled);
+  return found !== undefined && found.count > 0 && !found.isCertain;
+}
+
+/** Replaces the fingerprint in a rule with its label. Returns undefined if no event has that label. */
+function withLabel(trace: Trace, rule: EventRule): EventRule | undefined {
   const { name, nth: _nth, branches: _branches, ...unlabelled } = rule;
-  if (name?.startsWith(HASHED) !== true) return find(trace, rule);
+  if (name?.startsWith(HASHED) !== true) return rule;
   const hashOf = memoize(hashed);
   // Releases up to 0.14.0 hashed a name with its values. Any other hashed name has none.
   const namesake = matches(trace, unlabelled).find((event) => hashOf(labelsOf(fieldsOf(trace, event, true))) === name);
-  if (namesake === undefined) return -1;
+  if (namesake === undefined) return undefined;
   const { name: _name, ...counted } = rule;
-  return find(trace, { ...fieldsOf(trace, namesake, true), ...counted });
+  return { ...fieldsOf(trace, namesake, true), ...counted };
 }
 
 function ruleOf(trace: Trace, event: number): EventRule {

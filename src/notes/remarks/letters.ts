@@ -1,12 +1,14 @@
 /** Assigns the letters of one place in a document: A to Z, and then AA. */
 import { memoize } from '../../base/structures/memoize';
 import type { Trace } from '../../trace/trace';
-import { eventAt } from './event-address';
+import { eventAt, isUnconfirmedAddress } from './event-address';
 import type { InsertedRemark } from './inserted-remarks';
 
 export interface PinnedRemark extends InsertedRemark {
   /** -1 if the comment names no event of the run. */
   readonly event: number;
+  /** Set if it has no event because it does not store its line, and several lines fit. */
+  readonly isUnconfirmed?: true | undefined;
 }
 
 interface Lettered {
@@ -18,7 +20,12 @@ const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 export function pinRemarks(remarks: readonly InsertedRemark[], trace: Trace): PinnedRemark[] {
   const eventOf = memoize((address: string) => eventAt(trace, address));
-  return remarks.map((remark) => ({ ...remark, event: remark.comment ? eventOf(remark.comment.address) : -1 }));
+  return remarks.map((remark) => {
+    const { comment } = remark;
+    const event = comment ? eventOf(comment.address) : -1;
+    const isUnconfirmed = event < 0 && comment !== undefined && isUnconfirmedAddress(trace, comment.address);
+    return { ...remark, event, ...(isUnconfirmed && { isUnconfirmed }) };
+  });
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Groups the pictures and remarks of a document into places. The pictures of a place have the same letters. */
 import type { PictureMarker } from '../user/inserted-picture';
 import type { InsertedRemark, Insertions, LinkedPicture } from './inserted-remarks';
+import type { PinnedRemark } from './letters';
 
 /** The different diagrams of one run in one section, and their remarks. */
 export interface Place {
@@ -71,6 +72,9 @@ export function damageWarnings(remarks: readonly InsertedRemark[]): string[] {
     );
 }
 
-export function missingEventWarning({ letter, line }: InsertedRemark): string {
-  return `Remark ${letter} at line ${line + 1} has no mark, because the diagram does not have its event.`;
+export function missingEventWarning({ letter, line, isUnconfirmed }: Omit<PinnedRemark, 'event'>): string {
+  const reason = isUnconfirmed
+    ? 'it does not store its line, and several lines fit. Confirm the step of its note if the diagram asks for that, and refresh the document'
+    : 'the diagram does not have its event';
+  return `Remark ${letter} at line ${line + 1} has no mark, because ${reason}.`;
 }

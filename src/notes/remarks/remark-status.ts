@@ -87,10 +87,11 @@ function isAt({ comment, event, location }: PinnedRemark, remark: Remark): boole
   return event < 0 ? comment.address === remark.address : event === remark.event;
 }
 
-/** Whether a remark has lost its line in a story or a log, while its note has an event. */
+/** Whether a remark on a story or a log has lost its line, or was inserted without one, while its note has an event. */
 function wasAttachedAgain(copy: PinnedRemark, remark: Remark): boolean {
   if (copy.event >= 0 || remark.event < 0 || !isUnedited(copy) || !isCopiedFrom(copy, remark)) return false;
-  return parseAddress(copy.comment!.address)?.at?.line !== undefined;
+  const { at = parseAddress(remark.address)?.at } = parseAddress(copy.comment!.address) ?? {};
+  return at?.line !== undefined;
 }
 
 /** Two events of one step can have different captions. A location without a step is returned unchanged. */

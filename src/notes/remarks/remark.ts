@@ -15,8 +15,6 @@ export interface Remark extends Pick<ReaderNote, 'author' | 'text' | 'isPrivate'
   /** -1 for a lane or the whole run. */
   readonly event: number;
   readonly address: string;
-  /** The location that the note stores. Unlike `address`, it has a line identity only if the notes file has one. */
-  readonly pin?: string | undefined;
   /** `step 3, “The reply is lost”`, `lane shop` or `whole run`, as in a label of 0.11.0. */
   readonly location: string;
   /** Replaces the letter in the label: `at “The reply is lost”` or `lane shop`. Undefined for the whole run. */

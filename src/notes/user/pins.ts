@@ -27,7 +27,7 @@ export interface PinWarning {
 /** The content and target of a note, independent of its source file. */
 export type NoteToPin = Omit<ScenarioNote, 'span'> & Pick<NoteLocation, 'atSpan' | 'untilSpan'>;
 
-type ReaderNoteToPin = Pick<ReaderNote, 'place' | 'heading'> &
+export type ReaderNoteToPin = Pick<ReaderNote, 'place' | 'heading'> &
   Pick<PinnedNote, 'text' | 'author' | 'date' | 'isPrivate'>;
 
 /** Pins all notes of a scenario, in file order, with a warning for each note that matches no event. */

@@ -22,6 +22,7 @@ import {
 import { explainedOf } from '../../trace/span-report/explained';
 import { pinReaderNote } from '../../notes/user/pins';
 import { headingWithPart } from '../../notes/user/part-heading';
+import { pinReaderNotes } from '../workspace/reader-notes';
 import { splitSpans } from '../../notes/user/span-heading';
 
 /** The limits of one diagram's pages. */
@@ -162,9 +163,10 @@ function movedNote(note: PinnedNote, from: Trace, to: Trace): PinnedNote {
   const { was, until: _, ...content } = note;
   const parsed = parseLocationHeading(note.pin ?? '');
   const place = parsed.ok ? parsed.place : {};
+  const pinAgain = (heading: string): PinnedNote => pinReaderNotes([{ ...note, place, heading }], to, [])[0]!;
+  if (note.heading !== undefined) return pinAgain(note.heading);
   // The note was not pinned in another diagram, where `writtenAt` replaced its step.
-  if (relationTo(from, note.part) === 'other')
-    return pinReaderNote({ ...note, place, heading: headingWithPart(note.writtenAt ?? '', note.part!) }, to);
+  if (relationTo(from, note.part) === 'other') return pinAgain(headingWithPart(note.writtenAt ?? '', note.part!));
   const { at, until } = place;
   if (at === undefined) return note;
   const isSameDiagram = diagramOriginOf(from)!.diagram === diagramOriginOf(to)!.diagram;

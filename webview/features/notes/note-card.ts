@@ -7,18 +7,20 @@
  * - `isInDiagram`: the diagram shows the text, so the card refers to it, and has it only for screen readers
  * - `target`: the description of the note's target, for a card in a list. Such a card also offers *Delete*.
  *
- * Events: `write-note` {what, note, attaches}, `go` {index}, `open-link` {href, base}
+ * Events: `write-note` {what, note, attaches}, `confirm-note` {note}, `go` {index}, `open-link` {href, base}
  */
 import { LitElement, css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { bylineOf } from '../../../src/base/wording/byline';
 import { truncatedLine } from '../../../src/base/wording/text';
-import type { PinnedNote } from '../../../src/rpc/messages';
+import type { LikelyStep, PinnedNote } from '../../../src/rpc/messages';
 import type { NamedNote } from '../../../src/rpc/named-note';
 import { emit } from '../../ui/emit';
 import { panelStyles } from '../../ui/styles/panel-styles';
 import { noteStyles } from './note-styles';
-import { noteText } from './pinned-notes';
+import { describeNoteTarget, noteText } from './pinned-notes';
+
+const LOST_LINE = 'Its line was deleted or changed, or cannot be told from an equal line.';
 
 class NoteCard extends LitElement {
   static override properties = {
@@ -46,16 +48,26 @@ class NoteCard extends LitElement {
     return html`<div class=${note.isInNotesFile === true ? 'own' : ''} role="note">
       <div class="written ${this.isInDiagram === true ? 'unseen' : ''}" dir="auto">${noteText(note, this)}</div>
       ${note.writtenAt === undefined ? nothing : html`<p class="quiet facts">Written at “${truncatedLine(note.writtenAt, 200)}”</p>`}
-      ${note.isDetached === true ? this.#detachment() : nothing}
+      ${note.isDetached === true || note.likely !== undefined ? this.#detachment() : nothing}
       <p class="quiet facts">${parts.map((part, k) => html`${k === 0 ? nothing : ' · '}${part}`)}</p>
     </div>`;
   }
 
   #detachment(): TemplateResult {
     const { named } = this;
+    const { likely } = this.note;
     const attach = (): void => emit(this, 'write-note', { what: 'editNote', note: named!, attaches: true });
-    return html`<p class="quiet facts">Its line was deleted or changed, or cannot be told from an equal line.
+    return html`<p class="quiet facts">${likely === undefined ? LOST_LINE : this.#proposal(likely)}
       ${named === undefined ? nothing : html`<button class="see" @click=${attach}>Attach Again</button>`}</p>`;
+  }
+
+  #proposal(likely: LikelyStep): TemplateResult {
+    const { named } = this;
+    const go = (): void => emit(this, 'go', { index: likely.event });
+    const confirm = (): void => emit(this, 'confirm-note', { note: named! });
+    return html`This note does not store its line. It probably belongs to
+      <button class="see" @click=${go}>${describeNoteTarget(likely)}</button>.
+      ${named === undefined ? nothing : html`<button class="see" @click=${confirm}>Confirm</button> ·`}`;
   }
 
   #targetLink(target: string): TemplateResult | string {

@@ -4,10 +4,8 @@
  */
 import type { Uri } from 'vscode';
 import { byOriginality, noteKey } from '../../../notes/user/identical-notes';
-import { changeReaderNote, removeReaderNote, restoreReaderNote } from '../../../notes/user/edit-notes-file';
+import { removeReaderNote, restoreReaderNote } from '../../../notes/user/edit-notes-file';
 import type { NotesFileEdit } from '../../../notes/user/edit-notes-file';
-import { parseLocationHeading } from '../../../notes/user/location-heading';
-import type { NoteLocation } from '../../../notes/user/location-heading';
 import type { ParsedNotesFile, ReaderNote } from '../../../notes/user/notes-file';
 import { inDateOrder, pinOf } from '../../../notes/user/pins';
 import type { PinnedNote } from '../../../rpc/messages';
@@ -60,20 +58,6 @@ export async function changeStoredNote(
   const file = await fileOfStoredNote(runs, named);
   const exposure = file && (await ignoreIfPrivate(host, file.uri).then(() => undefined, reasonOf));
   return exposure ?? (await editNote(runs, named, 'Change', plan)).problem;
-}
-
-/** Changes only the location of a note. Resolves to the reason for a failure, or to undefined. */
-export async function relocateStoredNote(
-  runs: readonly Uri[],
-  named: NamedNote,
-  place: NoteLocation,
-): Promise<string | undefined> {
-  const plan: Plan = (file, index) => {
-    const { heading, text, author, date } = file.notes[index]!;
-    const caption = parseLocationHeading(heading).ok ? undefined : heading;
-    return changeReaderNote(file, index, text, { place, caption, ...(author && { author }), ...(date && { date }) });
-  };
-  return (await editNote(runs, named, 'Change', plan)).problem;
 }
 
 /** Resolves to the reason for a failure, or to undefined. */

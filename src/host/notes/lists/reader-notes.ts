@@ -9,7 +9,6 @@ import { ownersOfNotes, untilReplaced } from '../../view/feed';
 import type { Feed, LiveRun } from '../../view/feed';
 import { notesIndex } from '../../documents/notes-index';
 import { ignoreRulesChanged, withPrivateMarks } from '../../documents/private-notes';
-import type { CountedNotes } from '../editing/counted-notes';
 import { togetherNotesOf, withoutOtherParts } from '../../../trace/file-parts';
 
 /** The one subscription that all views of a feed share. */
@@ -48,7 +47,6 @@ export function createReaderNotes(onError: (error: unknown) => void): ReaderNote
     let lastFinished: LiveRun | undefined;
     let diagnosed: readonly Uri[] = [];
     let warned: readonly string[] = [];
-    let counted: CountedNotes | undefined;
     const subscription = Disposable.from(
       feed.changed(onRun),
       notesIndex().onChange(refresh),
@@ -98,7 +96,7 @@ export function createReaderNotes(onError: (error: unknown) => void): ReaderNote
       const equal = run.info.isWhatIf ? await findEqualVariants(run) : [];
       const files = await withPrivateMarks(await notesFilesOfAll(ownersOfNotes(uri, { equalVariants: equal }), mode));
       const warnings = await omissionWarningsOf(uri, files);
-      counted ??= new (await import('../editing/counted-notes')).CountedNotes(uri, onError);
+      const { pinReaderNotes } = await import('../../../player/workspace/reader-notes');
       if (isDisposed || feed.run !== run) return;
       run.equalVariants = equal;
       for (const warning of warnings) if (!warned.includes(warning)) void window.showWarningMessage(warning);
@@ -112,7 +110,7 @@ export function createReaderNotes(onError: (error: unknown) => void): ReaderNote
       diagnosed = files.map((file) => file.uri);
       const inline = run.notes.filter(({ isInNotesFile }) => isInNotesFile !== true);
       const written = files.flatMap(({ notes }) => notes);
-      const pinned = counted.pin(written, run.trace, inline);
+      const pinned = pinReaderNotes(written, run.trace, inline);
       const all = [...inline, ...withoutOtherParts(pinned, run.trace)];
       const together = togetherNotesOf(pinned, run.trace);
       if (JSON.stringify([all, together]) === JSON.stringify([run.notes, run.togetherNotes])) return;

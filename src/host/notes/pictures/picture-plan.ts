@@ -24,6 +24,7 @@ export interface Mark {
   readonly letter: string | undefined;
   readonly event: number;
   readonly address: string | undefined;
+  readonly isUnconfirmed?: true | undefined;
 }
 
 export interface PlannedPicture {
@@ -58,7 +59,7 @@ export function relabelled(
   return remarks.map((remark) => {
     const letter = remark.letter && (letters.get(remark.event) ?? remark.letter);
     if (letter !== remark.letter) draft.relabel(remark, letter!);
-    return { letter, event: remark.event, address: remark.comment?.address };
+    return { letter, event: remark.event, address: remark.comment?.address, isUnconfirmed: remark.isUnconfirmed };
   });
 }
 

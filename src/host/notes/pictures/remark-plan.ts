@@ -69,7 +69,7 @@ async function pinToLines({ remarks }: Place, run: DrawnRun, draft: DocumentDraf
     if (note === undefined) return remark;
     const comment = { ...remark.comment!, address: note.address };
     draft.replaceComment(remark, formatComment(comment, remark.letter));
-    return { ...remark, event: note.event, comment };
+    return { ...remark, event: note.event, comment, isUnconfirmed: undefined };
   });
 }
 

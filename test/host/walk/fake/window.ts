@@ -348,10 +348,6 @@ export class FakeWindow {
   private windowApi(): object {
     const { clock } = this;
     const alert = (message: string): Promise<void> => clock.call(() => void this.alerts.push(message));
-    const offer = (message: string, action: string): Promise<string> => {
-      this.alerts.push(message);
-      return new Promise((resolve) => this.offers.push({ action, select: () => resolve(action) }));
-    };
     const report = (message: string, actions: unknown[], shown: string[]): Promise<unknown> => {
       this.reports.push(message);
       shown.push(exportDetails.trim().replaceAll('\n', ' '));
@@ -373,9 +369,7 @@ export class FakeWindow {
           ? clock.call(() => this.answer(message, actions[this.pickedButton]))
           : [options, ...actions].includes('Details')
             ? report(message, [options, ...actions], this.alerts)
-            : (options as unknown) === 'Keep on Their Lines'
-              ? offer(message, 'Keep on Their Lines')
-              : alert(message),
+            : alert(message),
       showInformationMessage: (message: string, action?: string, ...others: string[]) =>
         others.includes('Details')
           ? report(message, others, this.notices)
@@ -426,7 +420,8 @@ export class FakeWindow {
         viewType: string,
         provider: RecordingEditor & { resolveCustomTextEditor(): void },
       ) => {
-        if (viewType === RECORDING || viewType === 'faultline.live') this.recordingEditors.set(viewType, provider);
+        if ([RECORDING, 'faultline.trace', 'faultline.live'].includes(viewType))
+          this.recordingEditors.set(viewType, provider);
         if (viewType === DIAGRAM) this.resolveEditor = provider.resolveCustomTextEditor.bind(provider);
         return inert;
       },
