@@ -1,6 +1,8 @@
 /** No limit changes a report silently. Each shape is tried at its limit, and just past it. */
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '../../src/base/job';
+import { overlapOutputOf } from '../../src/cli/output/overlaps';
+import { listTraces } from '../../src/span-analysis/trace-list';
 import { analyzeSpans } from '../../src/span-analysis/analyze';
 import { explanationJson } from '../../src/span-analysis/json';
 import type { Span } from '../../src/spans/span';
@@ -222,6 +224,18 @@ function outputsOf(spans: readonly Span[]): [report: string, json: string] {
 it.each(SHAPES)('the report and its JSON name the limit for %s', { tags: 'slow' }, (_, limit, sentence, spansOf) => {
   for (const output of outputsOf(spansOf(limit))) expect(output).not.toContain(sentence);
   for (const output of outputsOf(spansOf(limit + 1))) expect(output).toContain(sentence);
+});
+
+it('the report and its JSON say that only five statements were searched for overlapping requests', () => {
+  const outputWith = (count: number): string[] => {
+    const writes = times(count, (n) => span(`root/w${n}`, n, 9000, query(`DELETE FROM t${'x'.repeat(n)}`)));
+    const spans = [ROOT, ...writes];
+    const traces = runToEnd(listTraces([spans, [{ ...ROOT, trace: 'other' }]]));
+    const { items, json = [] } = overlapOutputOf(spans, runToEnd(analyzeSpans(spans)), traces, -1);
+    return [items.join(), JSON.stringify(json)];
+  };
+  expect(outputWith(5)).toEqual(['', '[]']);
+  for (const output of outputWith(6)) expect(output).toContain('searched for only 5 of the');
 });
 
 describe('no limit applies to', () => {
