@@ -30,7 +30,9 @@ export const datadog = vendorFormat({
   // A table of spans can have the same keys for the IDs, the service and the start.
   isTypical: (span) =>
     typeof firstOf(span, ['resource', 'resource_name']) === 'string' ||
-    ['meta', 'metrics', 'custom'].some((key) => isJsonObject(span[key])),
+    ['meta', 'metrics', 'custom'].some((key) => isJsonObject(span[key])) ||
+    (typeof span['type'] === 'string' &&
+      /^\d+ \d+$/.test(`${stringOf(span['trace_id'])} ${stringOf(span['span_id'])}`)),
   knownKeys: ['status', 'attributes', 'tags', 'resource', 'service'],
   converter: (context) => (span) => [spanOf(span, context)],
   inheritsProcess: (span, parent) => lacksOwnProcess(span, parent) || isLibraryCall(span, parent),
