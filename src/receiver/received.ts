@@ -170,17 +170,22 @@ export function createLiveTraces(
     const members = shownMembers(trace);
     const sizes = members.map(({ spans, logs }) => [spans.length, logs.length]);
     const rejected = members.reduce((sum, member) => sum + member.rejected, 0);
-    const input = JSON.stringify([sizes, rejected, companions.length === 0 && [hasTypical, pauses.all]]);
+    const linkHoles = linkHolesOf(trace);
+    const input = JSON.stringify([sizes, rejected, linkHoles, companions.length === 0 && [hasTypical, pauses.all]]);
     if (input === drawnInput) return undefined;
     drawnInput = input;
     const reason = notAnalyzedText(entries);
     if (reason !== undefined) return snapshot([], [reason]);
     const stated = entries.flatMap(({ spans }) => truncatedTraceNotes(spans));
-    const holes = [...new Set(stated), ...(rejected > 0 ? [rejectedText(rejected)] : [])];
+    const holes = [...new Set([...stated, ...linkHoles]), ...(rejected > 0 ? [rejectedText(rejected)] : [])];
     if (companions.length > 0) return togetherSnapshotOf(entries, holes);
     const picture = snapshot(entry.members, holes, { explain: { others } });
     explained = picture.explained && { spans: entry.spans, explanation: picture.explained.explanation };
     return picture;
+  }
+
+  function linkHolesOf(trace: BufferedTrace): string[] {
+    return [trace, ...companions].flatMap(({ id }) => index.linkHoleOf(id) ?? []);
   }
 
   /** A consumer of several requests is a member of each. */
@@ -204,7 +209,7 @@ export function createLiveTraces(
         return findOverlaps(explained, request, index.all(), gapOfBuffer(buffer));
       case 'export':
         return request.scope === 'selected' && selected
-          ? exportTraces(shownMembers(selected), origin, [])
+          ? exportTraces(shownMembers(selected), origin, linkHolesOf(selected))
           : exportTraces([...buffer.traces], origin, holesOfBuffer(buffer));
     }
   }

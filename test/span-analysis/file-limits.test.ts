@@ -68,6 +68,16 @@ describe('linked traces', () => {
     expect(incomplete).toEqual([ONE_OMITTED]);
   });
 
+  it('are limited in the same way in the receiver, and in the file of one received request', async () => {
+    const diagram = receivedDiagram();
+    diagram.take(batchOf(batch(lastFails(100))));
+    const live = (await diagram.next(FIRST.trace)).trace;
+    for (const trace of [live, open((await diagram.feed.export('selected')).bytes).trace]) {
+      expect(reportOf(trace)).toContain('disk full');
+      expect(reportOf(trace)).toContain(ONE_OMITTED);
+    }
+  });
+
   it('keep a failed job that another job has started', () => {
     const spans = [...jobs(120, () => undefined), job(500, [ids(120, 0)], 'disk full')];
     expect(outputsOf(spans).report).toContain('disk full');
@@ -129,6 +139,18 @@ describe('a log record that was sent again', () => {
     ];
     expect(traces.map(countIn)).toEqual([[count], [count], [count]]);
   });
+});
+
+it('the report of a picture says that it has only the first 300,000 spans', { tags: 'slow' }, () => {
+  const root = span('root', 0, 1);
+  const spans = range(300_001).map((n) => (n === 0 ? root : { ...span(`root/${n}`, n, n), name: 'step' }));
+  const { trace } = readAll(
+    createSpansReader('otlp', {}, bytesInput(), () => spans),
+    '',
+  );
+  const sentence = 'The trace has 300001 spans; the first 300000 are shown.';
+  expect(reportOf(trace)).toContain(sentence);
+  expect(explanationJson(explainedOf(trace)!.explanation, spans, []).incomplete).toEqual([sentence]);
 });
 
 describe('an input with more than a million spans', () => {
