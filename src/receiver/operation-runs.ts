@@ -10,7 +10,7 @@ import { hasFailed } from '../spans/span-error';
 import { httpName } from '../spans/span-name';
 import { readSql } from '../spans/sql/query';
 
-export interface OperationRun {
+interface OperationRun {
   readonly process: string;
   readonly startMs: number;
 }

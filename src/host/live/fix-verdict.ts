@@ -77,11 +77,11 @@ export function fixVerdictText(verdict: FixVerdict): string | undefined {
     case 'recurred':
       return 'It has failed again, in a process whose first span is later than the last edit. It needs another edit.';
     case 'succeeded-before':
-      return `The failed operation has also succeeded for ${request} without a fix, so a success proves nothing. ${dismiss}`;
+      return `For ${request}, the operation has also succeeded before its last failure, or without an edit after it. So a success proves nothing. ${dismiss}`;
     case 'same-process':
       return `After the edit, ${request} has both failed and succeeded, and the spans show no restart in between. ${dismiss}`;
     case 'dropped':
-      return `The receiver has dropped traces in which ${request} may have succeeded without a fix. ${dismiss}`;
+      return `The receiver has dropped traces in which ${request} may have succeeded before the edit. ${dismiss}`;
     case 'awaits-logs':
       return `${request} has succeeded. Faultline waits a few seconds for its log records.`;
     case 'not-repeated':

@@ -54,9 +54,9 @@ function passedText(okSince: number): string {
 }
 
 /** Returns the places, and why the problem is open. Several places pass separately, so each has its own reason. */
-function stateLines({ places, verdict }: LiveProblem): string[] {
+function stateLines({ places, verdict, last }: LiveProblem): string[] {
   const reason = fixVerdictText(verdict);
-  if (reason === undefined) return places.map(placeText);
+  if (reason === undefined || last.analysisError !== undefined) return places.map(placeText);
   const lines = places.map(
     (place) => `${placeText(place)}: ${fixVerdictText(place.verdict) ?? 'Passed after an edit.'}`,
   );

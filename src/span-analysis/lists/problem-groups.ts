@@ -68,7 +68,7 @@ export function groupByProblem(
   summaries: readonly TraceSummary[],
   { field = 'problem', dropped }: GroupOptions = {},
 ): ProblemGroup[] {
-  const groupKeyOf = connectProblems(summaries, dropped);
+  const groupKeyOf = field === 'problem' ? connectProblems(summaries, dropped) : (key: string): string => key;
   const byKey = new Map<string, TraceSummary[]>();
   const droppedByKey = new Map<string, [key: string, traces: DroppedTraces][]>();
   for (const entry of dropped ?? []) {
@@ -78,9 +78,10 @@ export function groupByProblem(
   }
   for (const summary of summaries)
     if (summary[field] !== undefined) addTo(byKey, groupKeyOf(summary[field].key), summary);
+  if (byKey.size === 0) return [];
   const earlierOccurrences = [...droppedByKey.values()].flat().flatMap(([, { occurrences }]) => occurrences);
   const affected = [...[...byKey.values()].flat(), ...earlierOccurrences.map(({ summary }) => summary)];
-  const successes = successesByRequest(summaries, new Set(affected.map(({ request }) => request?.line)));
+  const successes = successesByLine(summaries, new Set(affected.map(lineOf)));
   const groupOf = ([groupKey, traces]: [string, TraceSummary[]]): ProblemGroup => {
     const histories = droppedByKey.get(groupKey) ?? [];
     const earlier = histories.map(([, each]) => each).reduce(joinDropped, NOTHING_DROPPED);
@@ -89,10 +90,7 @@ export function groupByProblem(
     const keys = keysOfAll(problems);
     const last = occurrences[0]!.summary;
     const worst = traces.sort(worstFirst)[0] ?? last;
-    const requests = new Set(occurrences.map(({ summary }) => requestKeyOf(summary)));
-    const repeats = [...requests]
-      .flatMap((request) => successes.get(request) ?? [])
-      .filter((summary) => lacksProblem(summary, keys));
+    const repeats = repeatsOf(occurrences, successes).filter((summary) => lacksProblem(summary, keys));
     const isLater = (summary: TraceSummary): boolean => newestFirst(summary, last) < 0;
     const passes = [
       ...repeats.filter(isLater).map(once),
@@ -160,8 +158,8 @@ export function listedProblem({
 }
 
 /** Returns a key that is equal for requests to one service with the same method and URL. */
-export function requestKeyOf({ service, name, request }: TraceSummary): string {
-  return `${service}\n${request?.line ?? name}`;
+export function requestKeyOf(summary: TraceSummary): string {
+  return `${summary.service}\n${lineOf(summary)}`;
 }
 
 export function hasSucceeded({ failed, lacksSuccess, rootMissing }: TraceSummary): boolean {
@@ -192,14 +190,23 @@ function longestRunBetween(occurrences: readonly Tally[], successes: readonly Tr
   return runs.subarray(1, known).reduce((longest, run) => Math.max(longest, run), 0);
 }
 
-function successesByRequest(
-  summaries: readonly TraceSummary[],
-  lines: ReadonlySet<string | undefined>,
-): Map<string, TraceSummary[]> {
-  const byRequest = new Map<string, TraceSummary[]>();
-  for (const summary of summaries)
-    if (lines.has(summary.request?.line) && hasSucceeded(summary)) addTo(byRequest, requestKeyOf(summary), summary);
-  return byRequest;
+/** Most traces are successes, so they are indexed by a text that they have already. */
+function successesByLine(summaries: readonly TraceSummary[], lines: ReadonlySet<string>): Map<string, TraceSummary[]> {
+  const byLine = new Map(Array.from(lines, (line): [string, TraceSummary[]] => [line, []]));
+  for (const summary of summaries) if (hasSucceeded(summary)) byLine.get(lineOf(summary))?.push(summary);
+  return byLine;
+}
+
+/** Returns the successes that have the service and the request of an occurrence. */
+function repeatsOf(occurrences: readonly Tally[], successes: ReadonlyMap<string, TraceSummary[]>): TraceSummary[] {
+  const requests = new Map(occurrences.map(({ summary }) => [requestKeyOf(summary), summary]));
+  return [...requests.values()].flatMap((failed) =>
+    successes.get(lineOf(failed))!.filter(({ service }) => service === failed.service),
+  );
+}
+
+function lineOf({ request, name }: TraceSummary): string {
+  return request?.line ?? name;
 }
 
 function once(summary: TraceSummary): Tally {

@@ -11,7 +11,8 @@ import { findingFrames, stacksOf } from '../../trace/span-report/span-source';
 import { hasOnlyStatus } from '../../trace/span-report/text';
 import { isRefusal, isRefused } from './client-errors';
 import { errorPattern, hasMessage, typeName } from './error-pattern';
-import { ANY_PROBLEM, throwKeysOf } from './problem-keys';
+import { ANY_PROBLEM } from './problem-keys';
+import { throwKeysOf } from './throw-keys';
 
 interface SpanReader {
   readonly errorOf: (span: number) => SpanError;
