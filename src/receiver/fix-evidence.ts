@@ -36,6 +36,8 @@ interface FailedRequest {
   readonly key: string;
   readonly last: ReceivedTrace;
   readonly operation: FailedOperation;
+  /** Equal for the operations for which `operationSuccessIn` has the same results. */
+  readonly successKey: string;
 }
 
 type Successes = Pick<RepeatedRequest, 'firstSuccessMs' | 'lastProofMs' | 'processes'>;
@@ -46,7 +48,7 @@ const NO_SUCCESSES: Successes = { firstSuccessMs: Infinity, lastProofMs: -Infini
 const CATEGORIES = [undefined, 'error', 'loop', 'slow', 'other'] as const;
 const MAX_REMEMBERED = 100_000;
 
-const requestKeys = new WeakMap<TraceSummary, string>();
+const failedRequests = new WeakMap<TraceSummary, FailedRequest>();
 
 export function createEvidenceCollector(): EvidenceCollector {
   const notedProcesses = new WeakSet<Process>();
@@ -63,8 +65,7 @@ export function createEvidenceCollector(): EvidenceCollector {
     const { summary, spans } = entry;
     if (summary.lacksSuccess === true || !lacksProblem(summary, group.keys)) return known;
     if (!knownSuccesses.has(spans)) knownSuccesses.set(spans, new Map());
-    const [results, { operation }] = [knownSuccesses.get(spans)!, request];
-    const key = `${operation.minRuns} ${operation.key}`;
+    const [results, { operation, successKey: key }] = [knownSuccesses.get(spans)!, request];
     if (!results.has(key)) results.set(key, operationSuccessIn(spans, operation));
     const success = results.get(key);
     if (success === undefined) return known;
@@ -85,7 +86,8 @@ export function createEvidenceCollector(): EvidenceCollector {
 
   /** A request with a problem of the same category is usually an occurrence, although its root span succeeded. */
   function firstDroppedMsOf(failed: TraceSummary): number {
-    const others = firstDropped.size === 0 ? [] : CATEGORIES.filter((each) => each !== failed.problem!.category);
+    if (firstDropped.size === 0) return Infinity;
+    const others = CATEGORIES.filter((each) => each !== failed.problem!.category);
     return Math.min(forgottenMs, ...others.map((each) => firstDropped.get(requestHashOf(failed, each)) ?? Infinity));
   }
 
@@ -171,14 +173,20 @@ function firstFailureMsOf({ summary, firstMs = Infinity }: Tally): number {
 /** `occurrences` are newest first. */
 function failedRequestsOf(occurrences: readonly Tally[]): FailedRequest[] {
   const requests = new Map<string, FailedRequest>();
-  for (const { summary: last } of occurrences) {
-    const operation = operationOf(last);
-    if (operation === undefined) continue;
-    if (!requestKeys.has(last)) requestKeys.set(last, `${requestKeyOf(last)}\n${operation.key}\n${last.problem!.key}`);
-    const key = requestKeys.get(last)!;
-    if (!requests.has(key)) requests.set(key, { key, last, operation });
+  for (const { summary } of occurrences) {
+    const request = failedRequestOf(summary);
+    if (request !== undefined && !requests.has(request.key)) requests.set(request.key, request);
   }
   return [...requests.values()];
+}
+
+function failedRequestOf(last: ReceivedTrace): FailedRequest | undefined {
+  const operation = last.failedOperation;
+  if (operation === undefined || failedRequests.has(last)) return failedRequests.get(last);
+  const key = `${requestKeyOf(last)}\n${operation.key}\n${last.problem!.key}`;
+  const request = { key, last, operation, successKey: `${operation.minRuns} ${operation.key}` };
+  failedRequests.set(last, request);
+  return request;
 }
 
 function entriesByLine(entries: readonly Entry[]): Map<string | undefined, Entry[]> {
