@@ -3,7 +3,7 @@
  * references to the chapter notes. markdown.ts renders it.
  */
 import { bylineOf } from '../../base/wording/byline';
-import { unconfirmedClause } from '../../base/wording/note-location';
+import { lineClause } from '../../base/wording/note-location';
 import type { Block, PinnedNote } from '../../rpc/messages';
 import type { Trace } from '../../trace/trace';
 import { captionOf } from '../user/copied';
@@ -170,8 +170,9 @@ function rangeAround(
   return { from, to: Math.min(trace.length - 1, from + 2 * radius) };
 }
 
-function locationLabel({ event, until, lane, was, likely }: PinnedNote, labelOf: (event: number) => string): string {
-  const clause = unconfirmedClause(likely) ?? 'which does not happen in this run';
+function locationLabel(note: PinnedNote, labelOf: (event: number) => string): string {
+  const { event, until, lane, was } = note;
+  const clause = lineClause(note) ?? 'which does not happen in this run';
   if (was !== undefined) return `${was.charAt(0).toUpperCase()}${was.slice(1)}, ${clause}`;
   if (lane !== undefined) return `Lane ${lane}`;
   if (event < 0) return 'Whole run';

@@ -52,6 +52,14 @@ export function findCountedEvent(trace: Trace, rule: EventRule, withCaption?: Ca
   };
 }
 
+/** Whether a line of another diagram of the same file fits too. */
+export function fitsOtherDiagram(trace: Trace, rule: EventRule, withCaption?: CaptionFilter): boolean {
+  const { diagram, diagrams = [] } = diagramOriginOf(trace) ?? {};
+  return diagrams.some(
+    (other) => other !== diagram && findCountedEvent(other.executions[0]!.trace(), rule, withCaption).count > 0,
+  );
+}
+
 function nearestTo(event: number, events: readonly number[]): number | undefined {
   return events.toSorted((a, b) => Math.abs(a - event) - Math.abs(b - event))[0];
 }

@@ -1,6 +1,6 @@
 /** The reader's notes as a section of a copied report. */
 import { bylineOf } from '../../base/wording/byline';
-import { unconfirmedClause } from '../../base/wording/note-location';
+import { lineClause } from '../../base/wording/note-location';
 import type { PinnedNote } from '../../rpc/messages';
 import type { Trace } from '../../trace/trace';
 import { markdownText } from '../markdown/markdown-text';
@@ -14,8 +14,9 @@ export function notesSection(trace: Trace, notes: readonly PinnedNote[]): string
   return entries.length === 0 ? '' : `\n**Notes**\n${entries.join('')}`;
 }
 
-function locationOf(trace: Trace, { event, lane, was, likely, pin }: PinnedNote): string {
-  if (was !== undefined) return `Written ${was}, ${unconfirmedClause(likely) ?? 'which does not occur in this trace'}`;
+function locationOf(trace: Trace, note: PinnedNote): string {
+  const { event, lane, was, pin } = note;
+  if (was !== undefined) return `Written ${was}, ${lineClause(note) ?? 'which does not occur in this trace'}`;
   if (lane !== undefined) return `Lane ${lane}`;
   return pin === undefined ? 'The whole trace' : captionOf(trace, event);
 }

@@ -21,7 +21,7 @@ function tracesOf(format: string, text: string): Trace[] {
 
 function noteOn(trace: Trace): readonly ReaderNote[] {
   const caption = headingWithPart('Caption', filePartOf(trace)!.reference!);
-  const place = trace.header.source === 'mermaid' ? { at: { kind: 'send' as const } } : {};
+  const place = trace.header.source === 'mermaid' ? { at: { kind: 'send' as const, type: 'write' } } : {};
   const added = addReaderNote(parseNotesFile(''), { place, caption, text: 'Mine' });
   return parseNotesFile(added.ok ? added.edit.text : '').notes;
 }
@@ -88,9 +88,12 @@ test.each([
   expect(places).toEqual(['-+', '--+', '+', '??']);
 });
 
-test('a note without a reference is on every diagram', () => {
-  const { notes } = parseNotesFile('## Caption <!-- At the first send -->\n\nOld\n');
-  expect(placesOf(notes, tracesOf('mermaid', FIRST + SECOND))).toBe('++');
+test.each([
+  ['no', '?+'],
+  ['write', '??'],
+])('a note on “%s” without a reference is listed in every diagram, and needs the only such line', (label, expected) => {
+  const { notes } = parseNotesFile(`## Caption <!-- At the first send of ${label} -->\n\nOld\n`);
+  expect(placesOf(notes, tracesOf('mermaid', FIRST + SECOND))).toBe(expected);
 });
 
 test('an export has a note only on the page of its diagram, and reports the others', () => {

@@ -49,6 +49,7 @@ describe('an older note in a story', () => {
 
   test('can be attached again if no line fits', () => {
     expect(pinned(OK, FIRST_OK, story(WRITES[0]!))).toMatchObject({ event: -1, isDetached: true, was: `at “${OK}”` });
+    expect(locationRemark(pinned(OK, FIRST_OK, story(WRITES[0]!)))).toContain('whose line was deleted or changed');
   });
 
   test('follows the caption of a note, and is not on another one that has its number', () => {
