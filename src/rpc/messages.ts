@@ -103,7 +103,7 @@ export interface PinnedNote {
   readonly isDetached?: true;
   /** Set with `was` if the note does not store its line in a story or a log, and the reader must confirm its step. */
   readonly likely?: LikelyStep;
-  /** The stored heading of such a note, if it has no event in this execution of a story. It may have one in another. */
+  /** The stored heading of a note on a story that does not store its line. Each execution compares it again. */
   readonly heading?: string;
   /** The stored heading, if it is not the caption of the note's step. The run may have changed since. */
   readonly writtenAt?: string;
