@@ -41,7 +41,7 @@ const ARGUMENT = /^\/[A-Za-z]$|^\P{L}*\d\P{L}*\d\P{L}*\d\P{L}*$/u;
 /** A path or a URL, after a method as in `GET:/cart`, or after a host. */
 const PREFIXED_TARGET =
   /^((?:[\w.-]+:(?!\/\/))?|[\w-]+(?:\.[\w-]+)+(?::\d+)?(?=\/[^A-Z]))((?:[a-z][a-z\d+.-]*:\/)?\/.*)$/;
-/** The conventions for messaging put these after the name of the queue. */
+/** The conventions for messaging put these after the name of the queue. They are kept even if that is not. */
 const TRAILING_VERB = / (?:publish|send|create|receive|deliver|process|settle)$/;
 /** The words before an address can be the name of its owner. */
 const TRAILING_ADDRESS = /@[^/@]*\.\p{L}+>?$/u;
@@ -55,7 +55,9 @@ export function shortenName(fullName: string, kind: NameKind, isRoute: IsRoute =
   const name = fullName.slice(0, MAX_NAME_CHARS);
   const part = publicPart(name, kind, isRoute);
   const kept = kind === 'host' ? part : beforeFirstValue(part, kind === 'operation' ? LEADING_TAG.exec(part)?.[0] : '');
-  return kept === name && name !== fullName ? `${name}…` : kept;
+  if (kept === name) return name === fullName ? name : `${name}…`;
+  const verb = kind === 'operation' ? TRAILING_VERB.exec(name)?.[0] : undefined;
+  return verb === undefined || kept.endsWith(verb) ? kept : `${kept || '…'}${verb}`;
 }
 
 function publicPart(name: string, kind: NameKind, isRoute: IsRoute): string {
@@ -85,8 +87,8 @@ function beforeFirstValue(name: string, tag = ''): string {
   const rest = name.slice(tag.length).replace(LOCAL_PATH, (_, file?: string) => (file ? `…/${file}` : '…'));
   const at = firstValueIndex(rest);
   if (at < 0) return tag + rest;
-  const [start, verb = ''] = [tag + rest.slice(0, at), TRAILING_VERB.exec(rest.slice(at))?.[0]];
-  return start === '' && verb === '' ? '' : `${start.replace(/…\/?$/, '')}…${verb}`;
+  const start = tag + rest.slice(0, at);
+  return start && `${start.replace(/…\/?$/, '')}…`;
 }
 
 /** Example: `session:…` */

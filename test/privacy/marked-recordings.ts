@@ -204,6 +204,20 @@ const zipkin: Writer = (spans) =>
     tags: { ...attributesOf(span), error: span.error },
   }));
 
+const nodeObjects: Writer = (spans) =>
+  spans.map((span) => ({
+    resource: { attributes: { 'service.name': 'shop' } },
+    traceId: TRACE,
+    id: span.id,
+    parentId: parentOf(span),
+    name: span.name,
+    kind: span.id === ROOT ? 1 : 2,
+    timestamp: span.startMs * 1000,
+    duration: msOf(span) * 1000,
+    attributes: attributesOf(span),
+    status: { code: span.error ? 2 : 0, message: span.error },
+  }));
+
 const datadog: Writer = (spans) => [
   spans.map((span) => ({
     trace_id: 7,
@@ -422,7 +436,7 @@ const rowsCsv: Writer = (spans) => csvOf(rows(spans) as object[]);
 
 const SPAN_WRITERS = {
   ...{ otlp, protobuf, console, jaeger, zipkin, datadog, elastic, sentry, google },
-  ...{ skywalking, appInsights, appInsightsCsv, xray, rows, rowsCsv },
+  ...{ skywalking, appInsights, appInsightsCsv, xray, rows, rowsCsv, nodeObjects },
 };
 const WITHOUT_ERROR_TEXT = [appInsights, appInsightsCsv, sentry];
 

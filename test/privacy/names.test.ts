@@ -67,6 +67,7 @@ test.each([
   ['Cart.add(s)', 'Cart.add…'],
   ['ann@example.org', 'operation'],
   ['48213', 'operation'],
+  ['users/ann@example.org publish', '… publish'],
   ['sync-user-48213', 'sync-user-…'],
   ['verify otp:482913', 'verify otp:…'],
   ['orders.48213.created publish', 'orders.… publish'],
