@@ -14,7 +14,7 @@ import { savedAttributesAt } from './saved-attributes';
 import type { SharedNames } from './shared-names';
 
 /** Returns the shared label with this index, and passes its whole name to the quoter. */
-export type SharedLabels = (label: number) => string;
+type SharedLabels = (label: number) => string;
 
 /** Each label of a HAR file that has a path is a request. */
 export const HTTP_CALL = recordedFacts({ attributes: { 'http.request.method': 'GET' } });
