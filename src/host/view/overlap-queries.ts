@@ -6,18 +6,20 @@ import type { OverlapLine, Overlaps } from '../../trace/span-report/overlaps';
 import { resultOf } from '../slices';
 import type { LiveRun } from './feed';
 
+export type OverlapSource = Pick<LiveRun, 'trace' | 'receivedOverlaps'>;
+
 export async function overlapsIn({ trace, receivedOverlaps }: LiveRun, span: number): Promise<Overlaps | undefined> {
   const inFile = explainedOf(trace)?.overlaps;
   return inFile === undefined ? receivedOverlaps?.of(span) : resultOf(inFile.of(span));
 }
 
-export async function overlapLinesIn({ trace, receivedOverlaps }: LiveRun): Promise<readonly OverlapLine[]> {
+export async function overlapLinesIn({ trace, receivedOverlaps }: OverlapSource): Promise<readonly OverlapLine[]> {
   const inFile = explainedOf(trace)?.overlaps;
   return (await (inFile === undefined ? receivedOverlaps?.lines() : resultOf(inFile.lines()))) ?? [];
 }
 
 /** Completes the explanation of a run, or of a part of it, for a report. */
-export async function withOverlapLines<E extends Explanation>(run: LiveRun, explanation: E): Promise<E> {
+export async function withOverlapLines<E extends Explanation>(run: OverlapSource, explanation: E): Promise<E> {
   const lines = await overlapLinesIn(run);
   return { ...explanation, overlapLines: lines.filter(({ span }) => isInFocus(explanation, span)) };
 }

@@ -6,13 +6,14 @@ export const QUOTE_LABEL =
   /^(?:(?:Rule|Report) \(.+?\)|[A-Z]{1,3}\s(?:·|&#183;)\s.+?|Remark by .+?|My remark(?: \(.+?\))?):/s;
 /** Matches the location at the end of a remark's label. Releases up to 0.10.0 wrote none. */
 export const REMARK_LOCATION = /\s\(((?:steps?\s\d|lane\s|whole\srun).{0,400}?)\)(?=:(?:\*\*|<\/|$))/s;
-export const END_MARKER = /^<!-- end [\da-f]+ -->\s*$/;
+/** Matches the last comment of a rule or a report, and captures its fingerprint. */
+export const END_MARKER = /^<!-- (?:end|report) ([\da-f]+) -->\s*$/;
 
 const REMARK_COMMENT = /^\s*<!--\s*remark\s+(?:[A-Z]+\s+)?[\da-f]{6}/;
 const LABELLED_LINE = /^> ?\*\*(?:Rule \(|Report \(|Remark by |My remark(?::| \())/;
 const LETTERED_LINE = /^> ?\*\*[A-Z]{1,3} · /;
 const BOLD_LINE = /^> ?\*\*/;
-const LAST_LINE = /^> ?<!-- (?:end|remark) /;
+const LAST_LINE = /^> ?<!-- (?:end|remark|report) /;
 const PICTURE_LINE = /^!\[(?:Space-time diagram|Sequence diagram|Timeline|Span tree): /;
 const FENCE_LINE = /^>\s*(?:```|~~~)/;
 

@@ -87,6 +87,11 @@ export function wordsOfQuote(quote: readonly Token[]): string {
   return wordsOf(quote.flatMap((token) => token.children ?? token).flatMap(withoutComment));
 }
 
+/** Returns the fingerprint of an inserted quote with its markup. A Markdown formatter does not change it. */
+export function quoteFingerprint(quote: readonly Token[]): string {
+  return textKeyOf(quote.flatMap((token) => token.children ?? token).flatMap(withoutComment));
+}
+
 /** An unsigned note or remark can be anybody's. */
 export function mayShareAuthor(a: string | undefined, b: string | undefined): boolean {
   return a === undefined || b === undefined || isSameAuthor(a, b);
@@ -112,7 +117,7 @@ function parseRemark(quote: readonly Token[]): Omit<InsertedRemark, 'picture'> |
     isDamaged: old === null && comment === undefined,
     location: old === null ? undefined : REMARK_LOCATION.exec(label)?.[1]?.replace(NOTE_REFERENCE, ''),
     words: wordsOf(body),
-    textKey: fingerprintOf(wordsOf(body) + body.map(markupOf).join('')),
+    textKey: textKeyOf(body),
     line: quote[0]!.map![0],
     end: quote[0]!.map![1],
   };
@@ -122,6 +127,10 @@ function parseRemark(quote: readonly Token[]): Omit<InsertedRemark, 'picture'> |
 function withoutComment(token: Token): Token[] {
   const isOnlyComment = isRemarkComment(token) && !/-->\s*\S/.test(token.content);
   return isOnlyComment || END_MARKER.test(token.content) ? [] : [token];
+}
+
+function textKeyOf(tokens: readonly Token[]): string {
+  return fingerprintOf(wordsOf(tokens) + tokens.map(markupOf).join(''));
 }
 
 function wordsOf(tokens: readonly Token[]): string {

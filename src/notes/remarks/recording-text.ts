@@ -7,19 +7,26 @@ import { MAX_FINDINGS, reportBodyMarkdown } from '../../trace/span-report/report
 import { countText } from '../../base/wording/count';
 import { inlineText } from '../markdown/inline';
 import { quoteOf } from '../markdown/inserted-quotes';
+import { parseMarkdown } from '../markdown/markdown';
 import { literalText } from '../markdown/markdown-text';
+import { quoteFingerprint } from './inserted-remarks';
 
 const LINK_LABEL = 'Source: ';
 export const REPORT_LABEL = 'Report (';
 
-/** A heading would start a section of the document, so the report is a quote. Undefined if there is no analysis. */
+/**
+ * A heading would start a section of the document, so the report is a quote. Its comment tells *Refresh* whether the
+ * reader has edited it. Undefined if there is no analysis.
+ */
 export function reportQuote(
   title: string,
   trace: SharedTrace,
   explanation: SharedExplanation | undefined,
 ): string | undefined {
   const body = explanation === undefined ? logFindings(trace) : reportBodyMarkdown(explanation);
-  return body === undefined ? undefined : quoteOf(`${REPORT_LABEL}${literalText(title)})`, body);
+  if (body === undefined) return undefined;
+  const quote = quoteOf(`${REPORT_LABEL}${literalText(title)})`, body);
+  return `${quote}\n> <!-- report ${quoteFingerprint(parseMarkdown(quote))} -->`;
 }
 
 /** Takes the parsed content of a quote. */

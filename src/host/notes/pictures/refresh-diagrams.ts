@@ -20,6 +20,7 @@ import { readerNotesOf } from '../../documents/notes-files';
 import { hasStudyLanguage } from '../../documents/study-choices';
 import { remarksText } from '../../export/remarks';
 import type { Host } from '../../host';
+import { isSameText } from '../../write-file';
 import type { DrawnRun } from './drawn-run';
 import { repairMergedRemarks } from './merged-remarks';
 import { applyDecisions, chooseAmong, differencesOf, selectedNoteKeys, selectedNotesOf } from './document-review';
@@ -179,7 +180,8 @@ async function refreshPicture(
   const keys = selected.get(pictures.indexOf(link)) ?? [];
   const chosen = annotated === undefined ? [] : await selectedNotesOf(illustrated, link, annotated, keys);
   const isCurrent = hasLettersOf(stored, place) && refreshed.some(({ path }) => path === link.path);
-  if (isCurrent && chosen.length === 0) return;
+  // A second link to a picture can have a report of its own.
+  if (isCurrent && chosen.length === 0 && stored.marker.source === 'scenario') return;
   if (stored.marker.path === '') {
     if (!hasLettersOf(stored, place) || hasMergeConflict(stored.svg))
       throw new Error('it is outdated, but has no link. Open its recording, and insert it again');
@@ -189,8 +191,8 @@ async function refreshPicture(
   const run = annotated ?? (await runOf(refresh, stored, document, cancellation));
   const look = await run.lookOf(stored);
   const { content, quotes } = await planRemarks(illustrated, place, { run, look }, chosen);
-  if (!(await planReport(illustrated, link, { run, look }, content.draft)))
-    throw new Error('the question about its report was cancelled');
+  const reportPlan = await planReport(illustrated, link, { run, look }, content.draft);
+  if (reportPlan === undefined) throw new Error('the question about its report was cancelled');
   const picture = await planPicture(illustrated, content, look, link);
   if (quotes.length > 0) {
     const text = await encodableMarkdown(document, insertionText(quotes));
@@ -199,6 +201,9 @@ async function refreshPicture(
   const written = await writePlace(host, 'Refresh', illustrated, content, [picture]);
   if (written === undefined) throw new Error(`its ${run.source} is private`);
   refreshed.push(...written);
+  const { keptReport } = reportPlan;
+  if (keptReport !== undefined && !isSameText(stored.svg, picture.svg))
+    notices.add(`The report at line ${keptReport.line + 1} is not updated, because it may have your edits.`);
   if (look.settings !== stored.marker.settings && OMITTED_TEXT.test(picture.svg)) notices.add(OMITTED_NOTICE);
   refresh.inserted.push(...chosen);
 

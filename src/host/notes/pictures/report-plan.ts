@@ -1,6 +1,5 @@
-/** Keeps the report below a recording's picture from quoting a text that the picture no longer quotes. */
+/** Updates the report below a recording's picture, so that both have the same findings and quotations. */
 import { window } from 'vscode';
-import { insertionText } from '../../../notes/markdown/inserted-quotes';
 import type { DocumentDraft } from '../../../notes/remarks/document-draft';
 import type { LinkedPicture } from '../../../notes/remarks/inserted-remarks';
 import { reportBelow } from '../../../notes/remarks/inserted-report';
@@ -13,28 +12,32 @@ import { parseSettings } from './recording-settings';
 
 const [REPLACE, KEEP] = ['Replace Report', 'Keep Report'];
 
+interface ReportPlan {
+  /** A report that may differ from the recording, and that stays because it may have edits. */
+  readonly keptReport?: InsertedReport;
+}
+
 /**
- * Adds the new report to the draft if `look` changes the selection of the picture. The author of a review rewrites its
- * report, so a changed one is replaced only with consent. Resolves to false if the user cancels.
+ * Adds the current report to the draft. The author of a review rewrites its report, so an edited one is replaced only
+ * if the picture stops quoting a text, and only with consent. Resolves to undefined if the user cancels.
  */
 export async function planReport(
   illustrated: Illustrated,
   picture: LinkedPicture,
   { run, look }: { readonly run: DrawnRun; readonly look: Look },
   draft: DocumentDraft,
-): Promise<boolean> {
+): Promise<ReportPlan | undefined> {
   const { document, markdown, files } = illustrated;
   const stored = files.get(picture.path)!.marker;
-  if (run.reportIn === undefined || stored.settings === look.settings) return true;
-  const report = reportBelow(markdown, picture);
+  const report = run.reportIn && reportBelow(markdown, picture);
   const quote = report && (await run.reportIn(look));
-  if (report === undefined || quote === undefined || report.equals(quote)) return true;
+  if (report === undefined || quote === undefined || report.equals(quote)) return {};
 
-  const isUnchanged = report.equals((await run.reportIn(stored)) ?? '');
-  if (!isUnchanged && !withdrawsText(stored, look)) return true;
-  const choice = isUnchanged ? REPLACE : await askToReplace(illustrated, report);
-  if (choice === REPLACE) draft.replace(report, await encodableMarkdown(document, insertionText([quote])));
-  return choice !== undefined;
+  const isUnedited = report.isUnedited || report.equals((await run.reportIn!(stored)) ?? '');
+  if (!isUnedited && !withdrawsText(stored, look)) return report.wasInsertedAs(quote) ? {} : { keptReport: report };
+  const choice = isUnedited ? REPLACE : await askToReplace(illustrated, report);
+  if (choice === REPLACE) draft.replace(report, await encodableMarkdown(document, quote));
+  return choice === undefined ? undefined : {};
 }
 
 /** A release up to 0.15.0 stored no selection, and its report quoted each text. */
