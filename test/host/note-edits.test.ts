@@ -93,7 +93,7 @@ describe.each(['CRLF', 'Windows-1251', 'unsaved', 'ignored'])('in a file that is
     expect(window.alerts.filter((text) => !text.includes('has unsaved edits'))).toEqual([]);
   });
 
-  test('an edited remark returns only on request, and a private one is reported but not edited', async () => {
+  test('an edited remark returns only on request, and a private one that stays is reported', async () => {
     const document = await openFile('ddia.md', NOTES, kind);
     await run('addStudyNotes', document.uri);
     expect([await insert(SECRET), await insert()]).toEqual([[], []]);
@@ -108,9 +108,10 @@ describe.each(['CRLF', 'Windows-1251', 'unsaved', 'ignored'])('in a file that is
     expect(new Set(both.match(/\r?\n/g)).size).toBe(1);
 
     if (kind !== 'unsaved') await settled(document.save());
+    Object.assign(window, { confirms: false, questions: [] });
     await settled(window.rename({ oldUri: uriOf(OWN_FILE), newUri: uriOf(`private/${OWN_FILE}`) }));
     const warning = expect.stringContaining('ddia.md has remarks that match private notes, at lines 9, 12.');
-    expect(window.alerts.splice(0)).toEqual(kind === 'ignored' ? [] : [warning]);
+    expect(window.questions).toEqual(kind === 'ignored' ? [] : ['Also remove 2 remarks from ddia.md?']);
     await run('present', document.uri);
     expect([window.alerts, document.text]).toEqual([[warning], both]);
   });

@@ -37,7 +37,10 @@ async function week(): Promise<Club> {
   await club.refresh(select);
   await club.edit('old-text', 'changed-text', ANNA);
   await club.edit(/\n## [^]*/, '', 'reply-lost.boris.notes.md');
+  // The question about Vera's remark is cancelled.
+  club.window.confirms = false;
   await club.rename('reply-lost.vera.notes.md', 'private/reply-lost.vera.notes.md');
+  club.window.confirms = true;
   await club.writeNote('reply-lost', 'new-text', { author: 'Chen' });
   await club.writeNote('lease-pause', 'homework-text', { author: 'Chen' });
   await club.writeOnWhatIf('reply-lost', 'whatif-text');
@@ -64,11 +67,11 @@ test('the list has each difference, and an export counts them and omits the priv
   const { deck, warning } = await club.exported();
   expect(wordsIn(deck)).toEqual(['old', 'withdrawn']);
   expect(warning).toMatch(
-    /matches a private note, at line \d+\. That text is omitted\..* lacks 4 public notes: 2 by Anna, 2 by Chen\..* 1 remark whose note is gone.*Refresh/,
+    /1 remark whose note is gone, at line \d+\. That text is included\..*Refresh.*matches a private note, at line \d+\. That text is omitted\..* lacks 4 public notes: 2 by Anna, 2 by Chen\..*Refresh/,
   );
   expect(wordsIn(warning)).toEqual([]);
   expect(club.window.reports.at(-1)).toMatch(
-    /^Exported page\.html: \d+ pages\. ddia\.md has a remark that .{0,200}\d more warnings? in the details\.$/,
+    /^Exported page\.html: \d+ pages\. ddia\.md has 1 remark whose .{0,200}\d more warnings? in the details\.$/,
   );
 });
 
@@ -106,7 +109,7 @@ test('declined rows stay decided in another profile, until a note changes', asyn
   const { deck, warning } = await club.exported();
   expect([await club.refresh(), wordsIn(deck)]).toEqual([[], ['old', 'secret', 'withdrawn']]);
   expect(warning).toMatch(
-    /pages\. ddia\.md has a remark that matches a private note, at line \d+\. That text is included, [^.]*\. Included: /,
+    /pages\. ddia\.md has a remark that matches a private note, at line \d+\. That text is included, [^.]*\. ddia\.md has 1 remark whose note is gone, at line \d+\. That text is included\. Included: /,
   );
   await club.edit('changed-text', 'again-text', ANNA);
   expect(textsOf(await club.refresh())).toEqual(['Anna: “again-text” Replace “old-text”']);
@@ -383,6 +386,7 @@ describe('three clones', () => {
           expect(deck).not.toContain('secret');
           const others = warning
             .replace(/ ddia\.md has (?:a remark|remarks) that match[^.]*\. That text is included, [^.]*\./, '')
+            .replace(/ ddia\.md has \d+ remarks? whose notes? (?:is|are) gone[^.]*\. That text is included\./, '')
             // A private file is not in Git, so another member's rename cannot update it.
             .replace(
               / The notes in private\/\S+ are not included, because its run \S+ is missing;.*?\.yaml\.(?= )/g,

@@ -4,6 +4,7 @@ import { pictureLinksIn } from '../user/links-in-text';
 import type { PictureEdit } from '../user/picture-edit';
 import type { InsertedRemark, LinkedPicture } from './inserted-remarks';
 
+const LINE_ENDING = /\r\n|[\r\n]/g;
 const LETTER_IN_LABEL = /(?<=\*\*|__)[A-Z]{1,3}(?=\s|$)/;
 const LETTER_IN_COMMENT = /(?<=<!-- remark )[A-Z]+/;
 const LAST_COMMENT = /<!--\s+remark\s(?![^]*<!--\s+remark\s)[^]*?-->/;
@@ -13,20 +14,32 @@ const CONTAINER_PREFIX = /^[\s>\d.)+*-]*(?=>)/;
 export class DocumentDraft {
   /** An entry can hold several lines. Undefined is a removed line. */
   readonly #lines: (string | undefined)[];
+  readonly #lineEndings: readonly string[];
   /** The text that follows a line. */
   readonly #additions = new Map<number, string>();
 
   constructor(markdown: string) {
-    this.#lines = markdown.split(/\r\n|[\r\n]/);
+    this.#lines = markdown.split(LINE_ENDING);
+    this.#lineEndings = markdown.match(LINE_ENDING) ?? [];
   }
 
   /** Returns the new text up to an original line, with LF line endings. */
   text(end?: number): string {
-    const lines = this.#lines.slice(0, end).flatMap((line, k) => {
-      const added = this.#additions.get(k);
-      return line === undefined ? (added?.slice(1) ?? []) : line + (added ?? '');
+    return this.#lines
+      .slice(0, end)
+      .flatMap((_, k) => this.#newTextOf(k) ?? [])
+      .join('\n');
+  }
+
+  /** Returns the new text, in which each line keeps its ending. */
+  textWithOwnLineEndings(): string {
+    const last = this.#lines.findLastIndex((_, k) => this.#newTextOf(k) !== undefined);
+    const texts = this.#lines.map((_, k) => {
+      const ending = this.#lineEndings[k] ?? this.#lineEndings.at(-1) ?? '\n';
+      const text = this.#newTextOf(k);
+      return text === undefined ? '' : text.replaceAll('\n', ending) + (k < last ? ending : '');
     });
-    return lines.join('\n');
+    return texts.join('');
   }
 
   apply({ line, start, endLine, end, text }: PictureEdit): void {
@@ -93,6 +106,11 @@ export class DocumentDraft {
       this.#lines[at] = text.slice(0, link.start) + linkPath(newPath) + text.slice(link.end);
       return;
     }
+  }
+
+  #newTextOf(line: number): string | undefined {
+    const [text, added] = [this.#lines[line], this.#additions.get(line)];
+    return text === undefined ? added?.slice(1) : text + (added ?? '');
   }
 
   #prefixAt(line: number): string {

@@ -40,6 +40,7 @@ import { linkedRun } from '../workspace/moved-link';
 import { firstExecution } from '../run/executions';
 import { numberingWarning, predictedEvent } from './predicted-event';
 import { linkedEvent } from './linked-event';
+import { remarksIn } from '../../notes/remarks/inserted-remarks';
 import { reviewDocument } from '../review/review';
 import { parseDiagramView } from '../../base/diagram-view';
 import { createRemarkCards } from './remark-cards';
@@ -84,7 +85,10 @@ export async function addMarkdown(
   const source = await readMarkdown(environment, file, chapter);
   const { markdown, leaves, sections, pictures, outside, problems, linesOf, includesLine } = source;
   const review = await reviewDocument(environment, { address: file, markdown: source.written, includesLine });
-  list.reviews.push({ ...review, ...source.privateRemarks, name: fileName });
+  // The review also reads the remarks in Obsidian comments, which no page has.
+  const shownLines = new Set(review.orphans.length === 0 ? [] : remarksIn(markdown).map(({ line }) => line));
+  const orphans = review.orphans.filter(({ line }) => shownLines.has(line));
+  list.reviews.push({ ...review, ...source.privateRemarks, orphans, name: fileName });
   const anchors = new Set(leaves.flatMap(({ block }) => (block.kind === 'heading' ? [block.anchor] : [])));
   const document = {
     list,

@@ -19,7 +19,11 @@ export async function reviewWarnings(list: PageList): Promise<ReviewWarnings> {
   const titles = hasNotes ? await pagesWithNotesFiles(list) : new Map<string, string>();
   const isShown = (difference: Difference): boolean => 'run' in difference && titles.has(difference.run);
   return {
-    disclosures: [...reviews.flatMap(keptWarning), ...notesFileDisclosure(reviews, titles)],
+    disclosures: [
+      ...reviews.flatMap(keptWarning),
+      ...reviews.flatMap(orphanWarning),
+      ...notesFileDisclosure(reviews, titles),
+    ],
     omissions: [
       ...reviews.flatMap(omittedWarning),
       ...reviews.flatMap(({ name, differences }) =>
@@ -39,6 +43,17 @@ function keptWarning({ name, kept }: DocumentReview): string[] {
   ];
 }
 
+function orphanWarning({ name, orphans, differences }: DocumentReview): string[] {
+  if (orphans.length === 0) return [];
+  const lines = orphans.map(({ line }) => line + 1).join(', ');
+  const remarks =
+    orphans.length === 1
+      ? `1 remark whose note is gone, at line ${lines}`
+      : `${orphans.length} remarks whose notes are gone, at lines ${lines}`;
+  const advice = differences.some(({ kind }) => kind === 'gone') ? ` To remove or keep it, run ${REFRESH}.` : '';
+  return [`${name} has ${remarks}. That text is included.${advice}`];
+}
+
 function omittedWarning({ name, omitted }: DocumentReview): string[] {
   if (omitted.length === 0) return [];
   return [`${privateCopiesText(name, omitted)} That text is omitted. To remove or keep it, run ${REFRESH}.`];
@@ -52,14 +67,11 @@ function undecidedWarning(document: string, differences: readonly Difference[]):
     ...differences.flatMap((each) => (each.kind === 'unpictured' ? each.note : [])),
   ]);
   const unchecked = new Set(notesOf(true).filter((note) => !missing.has(note)));
-  const lines = differences.flatMap((each) => (each.kind === 'gone' ? each.remark.line + 1 : []));
   const sentences: string[] = [];
   if (missing.size > 0)
-    sentences.push(`${document} lacks ${countText(missing.size, 'public note')}: ${byAuthor(missing)}.`);
-  if (lines.length === 1) sentences.push(`${document} has 1 remark whose note is gone, at line ${lines[0]!}.`);
-  if (lines.length > 1)
-    sentences.push(`${document} has ${lines.length} remarks whose notes are gone, at lines ${lines.join(', ')}.`);
-  if (sentences.length > 0) sentences.push(`To decide, run ${REFRESH}.`);
+    sentences.push(
+      `${document} lacks ${countText(missing.size, 'public note')}: ${byAuthor(missing)}. To decide, run ${REFRESH}.`,
+    );
   // The export reads no recording, so it cannot tell which notes are on the part that a picture shows.
   if (unchecked.size > 0)
     sentences.push(

@@ -61,6 +61,8 @@ export type Difference = NoteDifference | UnpicturedNote | RemarkDifference;
 export interface Review {
   /** The undecided differences. */
   readonly differences: readonly Difference[];
+  /** The remarks whose notes are gone, also the edited and the decided ones. In another clone, such a note may be private. */
+  readonly orphans: readonly InsertedRemark[];
   /** The runs of the pictures that lack a note or its exact text, also by a decision. */
   readonly abridgedRuns: ReadonlySet<string>;
 }
@@ -88,7 +90,7 @@ export async function reviewDocument(environment: Environment, text: ReviewedTex
   const insertions = insertionsIn(text.markdown);
   const isEmpty = insertions.pictures.length + insertions.remarks.length === 0;
   const workspace = isEmpty ? undefined : await environment.workspace?.();
-  if (workspace === undefined) return { differences: [], abridgedRuns: new Set() };
+  if (workspace === undefined) return { differences: [], orphans: [], abridgedRuns: new Set() };
   const files = await storedPictures(environment, workspace, text.address, insertions.pictures);
   const document: ReviewedDocument = {
     ...text,
@@ -126,6 +128,7 @@ export async function reviewDocument(environment: Environment, text: ReviewedTex
       ...homework,
       ...undecided('gone', gone),
     ],
+    orphans: compared.flatMap(({ orphans }) => orphans).filter((remark) => !copies.includes(remark)),
     abridgedRuns: new Set(compared.flatMap(({ abridgedRun }) => abridgedRun ?? [])),
   };
 }
@@ -135,6 +138,8 @@ const UNLISTED_RUN: PicturedRun = { key: '', reference: undefined, isPartial: fa
 
 interface ComparedPlace {
   readonly offered: readonly NoteDifference[];
+  readonly orphans: readonly InsertedRemark[];
+  /** The orphans that *Refresh* may remove. */
   readonly gone: readonly InsertedRemark[];
   readonly abridgedRun?: string | undefined;
 }
@@ -142,7 +147,7 @@ interface ComparedPlace {
 function comparePlace({ document, stored, decisions }: Context, place: Place): ComparedPlace {
   const pinned = document.pinnedNotesOf?.(place.pictures[0]!);
   const run = document.runOf(place) ?? (pinned && UNLISTED_RUN);
-  if (run === undefined) return { offered: [], gone: [] };
+  if (run === undefined) return { offered: [], orphans: [], gone: [] };
   stored.checkConflicts(run.key);
   const isUnchecked = pinned === undefined && run.isPartial;
   const candidates = pinned ?? { notes: stored.notesOn(run.key, run.reference), pin: unpinned };
@@ -164,14 +169,21 @@ function comparePlace({ document, stored, decisions }: Context, place: Place): C
 
   // A remark can be a copy of a note on an equal variant, or on another part of its recording.
   const sources = [...candidates.notes, ...stored.notesOnFamily(run.key)];
-  const isGone = (remark: InsertedRemark): boolean =>
-    isUnedited(remark) &&
+  // The note of an edited remark may only have changed.
+  const mayHaveChanged = ({ comment }: InsertedRemark): boolean =>
+    comment === undefined ||
+    sources.some(({ author, address }) => authorKeyOf(author) === comment.author && address === comment.address);
+  const isOrphan = (remark: InsertedRemark): boolean =>
+    (isUnedited(remark) || !mayHaveChanged(remark)) &&
     !offered.some(({ status }) => status.outdated?.line === remark.line) &&
     !sources.some((note) => isCopyOf(remark, note)) &&
     !candidates.notes.some((note) => decisions.isPreferred(remark, scope, note));
+  const isProven = run !== UNLISTED_RUN && stored.isCompletelyRead(run.key);
+  const orphans = isProven || !stored.hasNotesFiles ? place.remarks.filter(isOrphan) : [];
   return {
     offered,
-    gone: run !== UNLISTED_RUN && stored.isCompletelyRead(run.key) ? place.remarks.filter(isGone) : [],
+    orphans,
+    gone: isProven ? orphans.filter(isUnedited) : [],
     abridgedRun: statuses.every(({ isPresent }) => isPresent) ? undefined : run.key,
   };
 }

@@ -28,6 +28,7 @@ export interface StoredNotes {
   chapterOf(run: string): string;
   /** Returns one key for a bundled scenario and its variants, which no rename changes. */
   lessonKeyOf(run: string): string | undefined;
+  readonly hasNotesFiles: boolean;
   /** Whether the absence of a note proves that it was deleted. */
   isCompletelyRead(run: string): boolean;
   /** Throws an `ExportRefusal` if a notes file of the run has a merge conflict. */
@@ -57,6 +58,7 @@ export function storedNotesOf(workspace: Workspace, gallery: Gallery): StoredNot
         .flatMap(({ notes }) => notes.map(remarkOf)),
     rootOf,
     chapterOf,
+    hasNotesFiles: notesFiles.length > 0,
     lessonKeyOf: (run) => (rootOf(run).startsWith(BUNDLED_PREFIX) ? defaultRunKey(rootOf(run)) : undefined),
     isCompletelyRead: (run) =>
       notesFiles.length > 0 &&

@@ -35,7 +35,8 @@ export function followRenames(host: Host): Disposable {
     await updatePictures(moves, onError);
     const notesFiles = await (await import('./moved-notes')).moveNotesFiles(host, moves, rename);
     await updateMarkdown(moves, notesFiles, onError);
-    await (await import('./remaining-copies')).reportRemainingCopies(notesFiles, onError);
+    // The question must not delay the next rename.
+    (await import('./remaining-copies')).withdrawMovedNotes(notesFiles).catch(onError);
     for (const { oldUri, newUri } of moves)
       if (isScenarioFile(oldUri.path) && !isScenarioFile(newUri.path) && SHORTENED_SCENARIO_NAME.test(newUri.path))
         (await import('../../recording/misnamed-scenario')).offerRename(newUri).catch(onError);
