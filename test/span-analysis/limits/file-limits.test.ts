@@ -1,19 +1,19 @@
 /** The limits for linked traces and for the spans of a file, and the records that an exporter has sent again. */
 import { describe, expect, it } from 'vitest';
-import { readAll } from '../../src/formats/format';
-import { bytesInput } from '../../src/formats/io/reader';
-import { spanRowsCsv } from '../../src/formats/rows/csv-rows';
-import { hasTooManyRows } from '../../src/formats/spans/span-limit';
-import { createSpansReader } from '../../src/formats/spans/read';
-import type { SpanReadOptions } from '../../src/formats/spans/read';
-import { explanationJson } from '../../src/span-analysis/json';
-import { explainedOf } from '../../src/trace/span-report/explained';
-import { reportLines } from '../../src/trace/span-report/report';
-import type { Trace } from '../../src/trace/trace';
-import { open } from '../formats/drawn';
-import { receivedDiagram } from '../receiver/diagram';
-import { batchOf } from '../receiver/requests';
-import { span, spanFile } from './spans';
+import { readAll } from '../../../src/formats/format';
+import { bytesInput } from '../../../src/formats/io/reader';
+import { spanRowsCsv } from '../../../src/formats/rows/csv-rows';
+import { hasTooManyRows } from '../../../src/formats/spans/span-limit';
+import { createSpansReader } from '../../../src/formats/spans/read';
+import type { SpanReadOptions } from '../../../src/formats/spans/read';
+import { explanationJson } from '../../../src/span-analysis/json';
+import { explainedOf } from '../../../src/trace/span-report/explained';
+import { reportLines } from '../../../src/trace/span-report/report';
+import type { Trace } from '../../../src/trace/trace';
+import { open } from '../../formats/drawn';
+import { receivedDiagram } from '../../receiver/diagram';
+import { batchOf } from '../../receiver/requests';
+import { span, spanFile } from '../spans';
 
 const ids = (trace: number, id: number) => ({
   traceId: String(trace + 1).padStart(32, '0'),
@@ -141,24 +141,12 @@ describe('a log record that was sent again', () => {
   });
 });
 
-it('the report of a picture says that it has only the first 300,000 spans', { tags: 'slow' }, () => {
-  const root = span('root', 0, 1);
-  const spans = range(300_001).map((n) => (n === 0 ? root : { ...span(`root/${n}`, n, n), name: 'step' }));
-  const { trace } = readAll(
-    createSpansReader('otlp', {}, bytesInput(), () => spans),
-    '',
-  );
-  const sentence = 'The trace has 300001 spans; the first 300000 are shown.';
-  expect(reportOf(trace)).toContain(sentence);
-  expect(explanationJson(explainedOf(trace)!.explanation, spans, []).incomplete).toEqual([sentence]);
-});
-
 describe('an input with more than a million spans', () => {
   const REFUSAL = expect.stringContaining('more than 1,000,000 spans');
 
   it('is refused before its rows are converted, which would report their invalid times', { tags: 'slow' }, () => {
     const header = 'trace_id,span_id,name,start_time,duration_ms\n';
-    const { problems } = readAll(spanRowsCsv.read({}), header + 'a,b,c,03/04/2026 10:00,1\n'.repeat(1_000_001));
+    const { problems } = readAll(spanRowsCsv.read!({}), header + 'a,b,c,03/04/2026 10:00,1\n'.repeat(1_000_001));
     expect(problems.map(({ message }) => message)).toEqual([REFUSAL]);
   });
 

@@ -1,14 +1,14 @@
 /** No limit changes a report silently. Each shape is tried at its limit, and just past it. */
 import { describe, expect, it } from 'vitest';
-import { runToEnd } from '../../src/base/job';
-import { overlapOutputOf } from '../../src/cli/output/overlaps';
-import { listTraces } from '../../src/span-analysis/trace-list';
-import { analyzeSpans } from '../../src/span-analysis/analyze';
-import { explanationJson } from '../../src/span-analysis/json';
-import type { Span } from '../../src/spans/span';
-import { reportLines } from '../../src/trace/span-report/report';
-import { explainAll, span } from './spans';
-import type { SpanOptions } from './spans';
+import { runToEnd } from '../../../src/base/job';
+import { overlapOutputOf } from '../../../src/cli/output/overlaps';
+import { listTraces } from '../../../src/span-analysis/trace-list';
+import { analyzeSpans } from '../../../src/span-analysis/analyze';
+import { explanationJson } from '../../../src/span-analysis/json';
+import type { Span } from '../../../src/spans/span';
+import { reportLines } from '../../../src/trace/span-report/report';
+import { explainAll, span } from '../spans';
+import type { SpanOptions } from '../spans';
 
 const times = (count: number, make: (n: number) => Span | Span[]): Span[] =>
   Array.from({ length: count }, (_, n) => make(n)).flat();
