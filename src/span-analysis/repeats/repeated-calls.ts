@@ -136,7 +136,7 @@ function* alikeCalls(graph: SpanGraph): Generator<void, number[][]> {
   const scope = loopScopes(graph);
   const byScope = new Map<number, number[]>();
   yield* inRanges(scope.length, (from, to) => {
-    for (let i = from; i < to; i++)
+    for (const i of graph.sequence.subarray(from, to))
       if ((flags[i]! & (SPAN_FLAG.call | SPAN_FLAG.noStart | AGENT_STEP)) === SPAN_FLAG.call)
         addTo(byScope, scope[i]!, i);
   });
@@ -170,7 +170,7 @@ export function* poolWaitsOf(graph: SpanGraph): Generator<void, CoveredTime[]> {
   const isWait = (span: number): boolean =>
     hasFlag(graph, span, SPAN_FLAG.poolWait) ||
     (hasFlag(graph, span, SPAN_FLAG.succeeded) && isConnectionWait(graph.spans[span]!));
-  for (let span = 0; span < start.length; span++) {
+  for (const span of graph.sequence) {
     const isLong = end[span]! - start[span]! >= MIN_POOL_WAIT_NS && !hasFlag(graph, span, SPAN_FLAG.noStart);
     if (isLong && firstChild[span] === firstChild[span + 1] && isWait(span)) addTo(byPool, nameKey(graph, span), span);
   }
