@@ -110,6 +110,19 @@ test.each(Object.entries(ROUTES))('the %s changes only the remark, in each share
   });
 });
 
+test('the picture loses the letter of the remark', async () => {
+  const club = openClub({ 'ddia.md': DOCUMENT });
+  await club.writeNote('reply-lost', 'secret-text');
+  await club.writeNote('reply-lost', 'public-text', { event: 5 });
+  await club.insert('reply-lost');
+  await club.refresh();
+  const picture = (): string => club.textOf(/diagrams\S+svg/.exec(club.textOf())![0]);
+  const letters = (): string[] => picture().match(/(?<=class="remark-letter"[^>]*>)\w+/g)!;
+  expect(letters()).toEqual(['A', 'B']);
+  await checkPrivate(club);
+  expect([letters(), (await club.exported()).warning]).toEqual([['B'], '']);
+});
+
 test('a note without a remark becomes private without a question', async () => {
   const club = openClub({ 'ddia.md': DOCUMENT });
   await club.writeNote('reply-lost', 'secret-text');

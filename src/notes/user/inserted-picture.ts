@@ -53,6 +53,11 @@ export function withMarker(svg: string, { source, path, kind, run, letters, sett
   return `${svg.slice(0, end)}\n${metadata(source, path)}${elements.join('')}${svg.slice(end)}`;
 }
 
+/** Replaces the key of the letters in a picture that has one. */
+export function withLettersKey(svg: string, key: string): string {
+  return svg.replace(metadata('letters', storedMarkerOf(svg)!.letters), key === '' ? '' : metadata('letters', key));
+}
+
 /** Replaces the source of a picture that has a marker, and keeps its drawing and the key of its run. */
 export function withMovedSource(svg: string, path: string): string {
   const { source, run } = storedMarkerOf(svg)!;

@@ -10,7 +10,6 @@ import { insertionText } from '../../../notes/markdown/inserted-quotes';
 import { checkMergeConflict } from '../../../notes/markdown/merge-conflict';
 import type { LinkedPicture } from '../../../notes/remarks/inserted-remarks';
 import { damageWarnings, missingEventWarning } from '../../../notes/remarks/places';
-import type { Place } from '../../../notes/remarks/places';
 import { delimiterWarnings } from '../../../notes/remarks/remark';
 import type { RemarkStatus } from '../../../notes/remarks/remark-status';
 import { hasMergeConflict } from '../../../notes/user/inserted-picture';
@@ -28,7 +27,8 @@ import type { PictureRuns } from './document-review';
 import { insertHomework } from './homework-diagram';
 import { readIllustrated, sourceOf } from './picture-file';
 import type { Illustrated, StoredPicture } from './picture-file';
-import { lettersKeyOf, planPicture } from './picture-plan';
+import { hasLettersOf } from './picture-letters';
+import { planPicture } from './picture-plan';
 import type { LoadRecording } from './recording-run';
 import { additionBelow, planRemarks } from './remark-plan';
 import { planReport } from './report-plan';
@@ -179,11 +179,11 @@ async function refreshPicture(
   const annotated = runs.get(pictures.indexOf(link));
   const keys = selected.get(pictures.indexOf(link)) ?? [];
   const chosen = annotated === undefined ? [] : await selectedNotesOf(illustrated, link, annotated, keys);
-  const isCurrent = hasLettersOf(stored, place) && refreshed.some(({ path }) => path === link.path);
+  const isCurrent = hasLettersOf(stored, place.remarks) && refreshed.some(({ path }) => path === link.path);
   // A second link to a picture can have a report of its own.
   if (isCurrent && chosen.length === 0 && stored.marker.source === 'scenario') return;
   if (stored.marker.path === '') {
-    if (!hasLettersOf(stored, place) || hasMergeConflict(stored.svg))
+    if (!hasLettersOf(stored, place.remarks) || hasMergeConflict(stored.svg))
       throw new Error('it is outdated, but has no link. Open its recording, and insert it again');
     notices.add('A picture without a link to its recording stays as it is.');
     return;
@@ -209,15 +209,11 @@ async function refreshPicture(
 
   const drawn = lettersIn(picture.svg);
   for (const [k, remark] of place.remarks.entries()) {
-    const { letter, event } = content.marks[k]!;
+    const { letter, event, isUnconfirmed } = content.marks[k]!;
     if (letter === undefined || remark.isDamaged) continue;
     if (letter !== remark.letter) notices.add(`Remark ${remark.letter} at line ${remark.line + 1} is now ${letter}.`);
-    if (event < 0 || !drawn.includes(letter)) warnings.add(missingEventWarning({ ...remark, letter }));
+    if (event < 0 || !drawn.includes(letter)) warnings.add(missingEventWarning({ ...remark, letter, isUnconfirmed }));
   }
-}
-
-function hasLettersOf({ marker }: StoredPicture, { remarks }: Place): boolean {
-  return marker.letters === lettersKeyOf(remarks.map(({ letter, comment }) => ({ letter, address: comment?.address })));
 }
 
 function remarkWarnings({ remarks, places }: Illustrated): string[] {

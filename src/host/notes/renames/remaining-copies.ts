@@ -21,6 +21,7 @@ import { latestTextOf, mapConcurrently, unsavedTextOf } from '../../files';
 import type { Renamed } from '../../files';
 import { isSameUri } from '../../uris';
 import { reasonOf } from '../editing/write-notes-file';
+import { removeLetters } from '../pictures/picture-letters';
 import { markdownFiles } from './moved-references';
 
 interface SharedDocument {
@@ -28,8 +29,6 @@ interface SharedDocument {
   readonly name: string;
   readonly copies: readonly InsertedRemark[];
 }
-
-type Change = (markdown: string, copies: readonly InsertedRemark[]) => DocumentDraft;
 
 const [REMOVE, KEEP] = ['Remove', 'Keep Public'];
 const MAX_LISTED_COPIES = 10;
@@ -56,8 +55,8 @@ export async function withdrawNotes(notes: readonly ReaderNote[], moves: readonl
   if (choice === undefined) return;
   const problems: string[] = [];
   for (const document of documents) {
-    const problem = await edit(document, choice === REMOVE ? withoutCopies : withDecisionToKeep);
-    if (problem !== undefined) problems.push(`${document.name} is not changed on disk: ${problem}`);
+    const problem = await edit(document, choice === REMOVE).catch(reasonOf);
+    if (problem !== undefined) problems.push(`${document.name} is not updated on disk: ${problem}`);
   }
   if (problems.length > 0) void window.showWarningMessage(remarksText([], problems));
   else if (choice === REMOVE) void window.showInformationMessage(remarksText([], [removalText(documents)]));
@@ -92,15 +91,19 @@ function ask(documents: readonly SharedDocument[]): Thenable<string | undefined>
 }
 
 /** Resolves to the reason why the file does not have the change, or to undefined. */
-async function edit({ uri, copies }: SharedDocument, change: Change): Promise<string | undefined> {
+async function edit({ uri, copies }: SharedDocument, removes: boolean): Promise<string | undefined> {
   const isConfirmed = ({ author, textKey }: InsertedRemark): boolean =>
     copies.some((copy) => copy.author === author && copy.textKey === textKey);
+  let before = '';
   const problem = await editFile(uri, (markdown) => {
+    before = markdown;
     // The document can change while the question is open.
     const current = remarksIn(markdown).filter(isConfirmed);
     if (current.length < copies.length) return { ok: false, message: 'its remarks have changed in the meantime' };
-    return { ok: true, edit: editBetween(markdown, change(markdown, current).textWithOwnLineEndings()) };
-  }).catch(reasonOf);
+    const draft = removes ? withoutCopies(markdown, current) : withDecisionToKeep(markdown, current);
+    return { ok: true, edit: editBetween(markdown, draft.textWithOwnLineEndings()) };
+  });
+  if (problem === undefined && removes) await removeLetters(uri, before, isConfirmed);
   return problem ?? (unsavedTextOf(uri) === undefined ? undefined : 'it has unsaved edits. Save it');
 }
 
@@ -123,7 +126,7 @@ function withDecisionToKeep(markdown: string, copies: readonly InsertedRemark[])
 
 function removalText(documents: readonly SharedDocument[]): string {
   const count = documents.reduce((sum, { copies }) => sum + copies.length, 0);
-  return `Removed ${countText(count, 'remark')} from ${namesOf(documents)}. To update the letters in the pictures, run “Refresh Diagrams in This File”.`;
+  return `Removed ${countText(count, 'remark')} from ${namesOf(documents)}.`;
 }
 
 function namesOf(documents: readonly SharedDocument[]): string {
