@@ -30,12 +30,17 @@ test.for([{ facts: true }, { model: 'shop' }, { model: 'shop', seed: 42 }])(
   'the header %j shares no value',
   async (fields) => {
     for (const output of await outputsOf(traceFile('own', fields)))
-      expect([output.includes('Charge'), output.includes(CARD), output.includes('funds')]).toEqual([true, false, false]);
+      expect([output.includes('Charge'), output.includes(CARD), output.includes('funds')]).toEqual([
+        true,
+        false,
+        false,
+      ]);
   },
 );
 
 test('--quote includes the values of a trace with a model, and a saved run needs no option', async () => {
   const own = await outputsOf(traceFile('own', { model: 'shop', seed: 42 }), '--quote');
   const saved = await outputsOf(traceFile('saved', { model: 'shop', seed: 42, facts: true }));
-  for (const output of [...own, ...saved]) expect([output.includes(CARD), output.includes('funds')]).toEqual([true, true]);
+  for (const output of [...own, ...saved])
+    expect([output.includes(CARD), output.includes('funds')]).toEqual([true, true]);
 });
