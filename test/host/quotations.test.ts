@@ -146,6 +146,7 @@ test.each([
   const earlier = svg.replace(/%2C%22quoted%22%3A%5B.*?%5D/, '').replaceAll('no row Mark-boris', drawn);
   expect(earlier).not.toContain('quoted');
   sharer.window.disk.files.set(uri.path, earlier);
+  await sharer.club.edit(/\n> <!-- report .*/, '', REVIEW);
   for (let round = 0; round < 2; round++) {
     await sharer.refresh();
     expect([marksIn(pictureIn(sharer).svg), marksIn(sharer.club.textOf(REVIEW))]).toEqual([expected, expected]);

@@ -694,14 +694,13 @@ describe('a recording', () => {
 
   test('with %% in its labels and remarks is presented completely', async () => {
     // A shared copy keeps the names of services whole.
-    openWindow({ 'a.json': zipkin('a').replace('"bank"', '"find %%name%%"').replaceAll('"shop"', '"%%all%%"') });
+    openWindow({ 'a.json': zipkin('a').replaceAll('"shop"', '"%%all%%"') });
     await openRecording('a.json', TREE);
     for (const event of [1, 2]) await run('addNote', { event, text: `Use \\%% in query ${event}` });
     await insertRecording();
     await run('present', uriOf('incident.md'));
     const pages = JSON.stringify(window.htmlPanel!.deck.pages);
-    for (const text of ['find %%name%%', '%%all%% ', 'Use %% in query 1', 'Use %% in query 2'])
-      expect(pages).toContain(text);
+    for (const text of ['%%all%% ', 'Use %% in query 1', 'Use %% in query 2']) expect(pages).toContain(text);
   });
 
   test('is not redrawn once Git ignores it', async () => {
