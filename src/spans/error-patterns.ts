@@ -59,6 +59,9 @@ export const REFUSED = /ECONNREFUSED|connection[ _]?refused|actively refused/i;
 /** Errors that report an expired time limit. */
 export const TIMEOUT = /time[d_ ]*-?out|deadline/i;
 
+/** A deadline is passed down from a caller, whereas a client or a database sets its own timeout. */
+export const OWN_TIMEOUT = /time[d_ ]*-?out/i;
+
 /** Java cancels a task by interrupting its thread. */
 const THREAD_INTERRUPTED = /InterruptedException|request was interrupted/i;
 
@@ -68,9 +71,6 @@ export const INTERRUPTED = anyOf(
   CONNECTION_LOST,
   THREAD_INTERRUPTED,
 );
-
-/** The interruptions that only report a broken connection. Its other end may be the caller, or a callee that crashed. */
-export const DISCONNECTED = anyOf(CONNECTION_LOST, /disconnect|conn(?:ection)?[ _]?(?:was )?abort/i);
 
 /** Errors that name the caller as the side that left, such as Tomcat's `ClientAbortException`. */
 export const CALLER_LEFT = /client[ _]?(?:closed|abort|disconnect)|deadline/i;

@@ -35,6 +35,10 @@ it.each([
   'unexpected EOF',
   "('Connection aborted.', RemoteDisconnected('Remote end closed connection without response'))",
   'Server disconnected',
+  'The operation was aborted due to timeout',
+  'net/http: request canceled (Client.Timeout exceeded while awaiting headers)',
+  'canceling statement due to statement timeout',
+  'current transaction is aborted',
 ])('“%s” is a cancellation only within 100 ms of the caller leaving', (message) => {
   const quoted = [1000, 1100, 1101, 5000].map((endMs) => isQuoted(abandoned(endMs, message), message));
   expect(quoted).toEqual([false, false, true, true]);

@@ -6,7 +6,7 @@ import { DISCONNECT_LEAD_NS } from '../../spans/call-outcomes';
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { SpanError } from '../../trace/span-report/explanation';
 import { sortSpans } from '../../trace/span-report/sort-spans';
-import { causeOf, isBareDisconnect, isInterruption, isMiss, reasonOf } from './causes';
+import { causeOf, isInterruption, isMiss, namesCancellation, reasonOf } from './causes';
 import { sourcesOf } from './failure-sources';
 import { messagePattern } from './message-pattern';
 import { isHandler } from '../repeats/reruns';
@@ -212,7 +212,7 @@ function harmlessFailures(graph: SpanGraph, cause: Int32Array): (span: number) =
   }
   const followsLeaving = (span: number, leftAt: number): boolean =>
     end[span]! >= leftAt - DISCONNECT_LEAD_NS &&
-    (end[span]! <= leftAt + MAX_DISCONNECT_DELAY_NS || !isBareDisconnect(spans[span]!));
+    (end[span]! <= leftAt + MAX_DISCONNECT_DELAY_NS || namesCancellation(spans[span]!));
   const isAbandonedWork = (span: number): boolean =>
     (followsLeaving(span, abandonedAt[span]!) || followsLeaving(span, nearestLeftAt[span]!)) &&
     isInterruption(spans[span]!);
