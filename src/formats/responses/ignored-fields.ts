@@ -1,11 +1,13 @@
 /** Notices that the records of a file have a status, attributes or a process under a key that their reader ignores. */
+import { countText } from '../../base/wording/count';
 import type { Span } from '../../spans/span';
+import { asJsonObject } from '../plain';
 import type { JsonObject } from '../plain';
 
 export interface IgnoredFields {
   /** Counts a record, and returns the span that the reader has made of it. */
   count<Converted extends Span>(record: JsonObject, span: Converted): Converted;
-  /** Reports the fields that most records have. */
+  /** Reports the fields that most records have, or else the failures that were ignored. */
   report(hole: (text: string) => void): void;
 }
 
@@ -20,9 +22,10 @@ export function createIgnoredFields(name: string, knownKeys: readonly string[] =
   const counts = new Map(
     [...DETAIL_KEYS, ...PROCESS_KEYS].flatMap((key) => (knownKeys.includes(key) ? [] : [[key, 0]])),
   );
-  let records = 0;
+  let [records, failures] = [0, 0];
   return {
     count(record, span) {
+      if (!span.failed && statesFailure(record)) failures++;
       const isSampled = ++records > COUNTED_RECORDS;
       if (isSampled && (records - COUNTED_RECORDS) % STRIDE !== 0) return span;
       for (const [key, count] of counts)
@@ -32,13 +35,22 @@ export function createIgnoredFields(name: string, knownKeys: readonly string[] =
     },
     report(hole) {
       const keys = [...counts].flatMap(([key, count]) => (count * 2 > records ? `“${key}”` : []));
-      if (keys.length === 0) return;
       const fields = `${keys.length === 1 ? 'field' : 'fields'} ${keys.join(', ')}`;
-      hole(
-        `Most records have the ${fields}, which the reader for ${name} ignores, so failures or details may be missing.`,
-      );
+      if (keys.length > 0)
+        hole(
+          `Most records have the ${fields}, which the reader for ${name} ignores, so failures or details may be missing.`,
+        );
+      else if (failures > 0)
+        hole(
+          `The reader for ${name} ignores the failure in the “error” or “status” of ${countText(failures, 'record')}.`,
+        );
     },
   };
+}
+
+/** A failure is rare, so one record counts. The code 2 is the error status of OpenTelemetry. */
+function statesFailure({ error, status }: JsonObject): boolean {
+  return (typeof error === 'string' && /\p{L}/u.test(error) && error !== 'false') || asJsonObject(status)['code'] === 2;
 }
 
 function hasContent(value: unknown): boolean {

@@ -14,7 +14,7 @@ import { resolveParents } from './parents';
 import type { InheritsProcess } from './parents';
 import { reportPartialResponses } from './partial';
 import { serverErrorOf } from './server-errors';
-import { wrappedDocuments } from './wrapped';
+import { hasOtherSpans, wrappedDocuments } from './wrapped';
 import type { IsDocument } from './wrapped';
 
 /** The functions through which a format accounts for the input that it does not convert. */
@@ -78,6 +78,7 @@ function* validSpans(
   let lines: ReadonlyMap<unknown, number> | undefined;
   let position = 0;
   const unwrapped: (readonly unknown[])[] = [];
+  let hasOtherFormat = false;
   const records: Records = {
     isComplete,
     ignore: context.ignore,
@@ -90,6 +91,7 @@ function* validSpans(
       const documents = wrappedDocuments(value, isDocument);
       if (documents.length === 0 || documents[0] === value) return [value];
       unwrapped.push(documents);
+      hasOtherFormat ||= hasOtherSpans(value, new Set(documents));
       return documents;
     },
     skipRecord(record, index) {
@@ -118,6 +120,8 @@ function* validSpans(
     yield span;
   }
   reportPartialResponses(unwrapped.flat(), context);
+  if (hasOtherFormat)
+    context.hole(`Only the spans of ${name} are read. Save the spans of the other format in a file of their own.`);
   const reason = 'the start time is missing or invalid';
   for (const n of hasTimes ? untimed : [])
     context.problems.add({

@@ -6,6 +6,8 @@ import type { JsonObject } from '../plain';
 export type IsDocument = (object: JsonObject) => boolean;
 
 const MAX_DEPTH = 12;
+/** A log record has the two IDs too, but no end. */
+const SPAN_KEYS = [/^trace_?id$/i, /^(?:span_?)?id$/i, /^(?:duration|end)/i];
 /** Detection looks at this many items of each list, and at this many objects in all. */
 const [SAMPLED_ITEMS, SAMPLED_OBJECTS] = [5, 200];
 
@@ -23,6 +25,16 @@ export function wrappedDocuments(value: unknown, isDocument: IsDocument, depth =
   const found = value.map((item) => wrappedDocuments(item, isDocument, depth + 1));
   if (found.every(({ length }) => length === 0)) return [];
   return found.flatMap((documents, n) => (documents.length > 0 ? documents : [value[n] as unknown]));
+}
+
+/** Returns whether a wrapper has spans outside of its `documents`. Those have another format. */
+export function hasOtherSpans(value: unknown, documents: ReadonlySet<unknown>, depth = 0): boolean {
+  if (depth > MAX_DEPTH || typeof value !== 'object' || value === null || documents.has(value)) return false;
+  const keys = Array.isArray(value) ? [] : Object.keys(value);
+  return (
+    SPAN_KEYS.every((pattern) => keys.some((key) => pattern.test(key))) ||
+    Object.values(value).some((member) => hasOtherSpans(member, documents, depth + 1))
+  );
 }
 
 /** Returns a sample of the objects that `wrappedDocuments` visits, outermost first. */

@@ -11,6 +11,8 @@ import type { VendorContext } from './spans';
 
 const KINDS: readonly SpanKind[] = ['client', 'server', 'producer', 'consumer', 'internal'];
 const DATABASE_TYPES = /^(?:db|sql|cache|redis|memcached|mongodb|cassandra|elasticsearch)$/;
+/** The fields that every tracer sends. */
+const TRACER_KEY = /^(?:(?:trace|span|parent)_id|name|service|start|duration|error)$/;
 
 export const datadog = vendorFormat({
   id: 'datadog',
@@ -31,8 +33,8 @@ export const datadog = vendorFormat({
   isTypical: (span) =>
     typeof firstOf(span, ['resource', 'resource_name']) === 'string' ||
     ['meta', 'metrics', 'custom'].some((key) => isJsonObject(span[key])) ||
-    (typeof span['type'] === 'string' &&
-      /^\d+ \d+$/.test(`${stringOf(span['trace_id'])} ${stringOf(span['span_id'])}`)),
+    (/^\d+ \d+$/.test(`${stringOf(span['trace_id'])} ${stringOf(span['span_id'])}`) &&
+      (typeof span['type'] === 'string' || Object.keys(span).every((key) => TRACER_KEY.test(key)))),
   knownKeys: ['status', 'attributes', 'tags', 'resource', 'service'],
   converter: (context) => (span) => [spanOf(span, context)],
   inheritsProcess: (span, parent) => lacksOwnProcess(span, parent) || isLibraryCall(span, parent),

@@ -100,6 +100,17 @@ describe('a format under another key', () => {
     ]);
   });
 
+  it('says that the spans of a second format are not read', () => {
+    const [otlp, zipkin] = ['OTLP', 'Zipkin'].map((name): unknown => JSON.parse(encoded(name)));
+    const logs = [{ traceId: TRACE, spanId: hex(1), message: 'paid' }];
+    for (const wrapper of [
+      { otlp, zipkin },
+      { zipkin, later: { otlp } },
+    ])
+      expect(open(json(wrapper)).trace.holes).toEqual([expect.stringContaining('spans of the other format')]);
+    expect(open(json({ otlp, again: otlp, logs })).trace.holes).toEqual([]);
+  });
+
   it('can be under a key that another format uses', () => {
     const { data } = JSON.parse(encoded('Jaeger')) as { data: unknown[] };
     expect(detectFormat(json({ batches: data }))?.id).toBe('jaeger');
@@ -143,6 +154,12 @@ describe('a table with the keys of another format', () => {
     expect(detectFormat(lines([{ ...common, ...keys }]))?.id).toBe('rows');
   });
 
+  it('is Datadog’s without a resource only if it has decimal IDs and no other field', () => {
+    const span = { trace_id: 7, span_id: 1, name: 'pay', service: 'shop', start: us(0) * 1000, duration: 40, error: 1 };
+    expect(detectFormat(json([span]))?.id).toBe('datadog');
+    expect(detectFormat(json([{ ...span, parent_id: null, status: 'ERROR' }]))?.id).not.toBe('datadog');
+  });
+
   it('is Zipkin’s without an endpoint only if it has Zipkin’s fields and unit', () => {
     const span = { traceId: TRACE, id: 'a1', name: 'pay', kind: 'SERVER', timestamp: us(0), duration: 40, tags: {} };
     expect(detectFormat(json([span]))?.id).toBe('zipkin');
@@ -162,8 +179,13 @@ describe('a field that the reader ignores', () => {
     expect(holesOf(failed, failed, {})).toEqual([
       'Most records have the fields “status”, “attributes”, which the reader for Zipkin ignores, so failures or details may be missing.',
     ]);
-    expect(holesOf(failed, {}, {})).toEqual([]);
+    expect(holesOf({ status: { code: 1 }, attributes: { user: 1 } }, {}, {})).toEqual([]);
     expect(holesOf({ attributes: {}, serviceName: 'shop' })).toEqual([]);
+  });
+
+  it.each([failed, { error: 'card declined' }])('is reported for one record if it is a failure: %j', (fields) => {
+    expect(holesOf(fields, {}, {})).toEqual([expect.stringMatching(/ignores the failure .* of 1 record/)]);
+    expect(holesOf({ ...fields, tags: { error: 'card declined' } }, {}, {})).toEqual([]);
   });
 
   it('is reported for rows that name their process in a way of their own', () => {
