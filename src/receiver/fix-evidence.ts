@@ -6,14 +6,14 @@ import { addTo } from '../base/structures/collections';
 import { lacksProblem, requestKeyOf } from '../span-analysis/lists/problem-groups';
 import type { ProblemGroup, Tally } from '../span-analysis/lists/problem-groups';
 import type { ProblemSite } from '../span-analysis/lists/problem-sites';
-import { processKeyOf } from '../spans/request-identity';
+import { processIdOf, processKeyOf } from '../spans/request-identity';
 import { startMsOf } from '../spans/span';
 import type { Process, Span } from '../spans/span';
 import { textHash } from '../trace/span-report/event-keys';
 import type { TraceProblem, TraceSummary } from '../trace/span-report/explanation';
 import { operationSuccessIn } from './operation-runs';
 import type { FailedOperation, OperationSuccess } from './operation-runs';
-import type { FixEvidence, ReceivedTrace, RepeatedRequest } from './receiving';
+import type { FailedMessage, FixEvidence, ReceivedTrace, RepeatedRequest } from './receiving';
 import type { BufferedTrace } from './trace-buffer';
 
 interface Entry {
@@ -52,7 +52,7 @@ const failedRequests = new WeakMap<TraceSummary, FailedRequest>();
 
 export function createEvidenceCollector(): EvidenceCollector {
   const notedProcesses = new WeakSet<Process>();
-  const firstActivity = new Map<string, number>();
+  const firstActivity = new Map<string, { readonly ms: number; readonly hasId: boolean }>();
   /** By the key of a failed request. */
   const droppedSuccesses = new Map<string, Successes>();
   /** The first dropped success of every request, by its hash, because its problem may occur only later. */
@@ -96,7 +96,16 @@ export function createEvidenceCollector(): EvidenceCollector {
     for (const { summary } of occurrences)
       for (const { process, startMs } of operationOf(summary)?.failures ?? [])
         lastMs.set(process, Math.max(startMs, lastMs.get(process) ?? 0));
-    return Array.from(lastMs, ([process, ms]) => ({ process, lastMs: ms, activeMs: firstActivity.get(process) ?? ms }));
+    return Array.from(lastMs, ([process, ms]) => ({
+      process,
+      lastMs: ms,
+      activeMs: firstActivity.get(process)?.ms ?? ms,
+    }));
+  }
+
+  function latestStartOf(process: string): number {
+    const activity = firstActivity.get(process);
+    return activity?.hasId === true ? activity.ms : Infinity;
   }
 
   return {
@@ -105,7 +114,8 @@ export function createEvidenceCollector(): EvidenceCollector {
         if (notedProcesses.has(span.process)) continue;
         notedProcesses.add(span.process);
         const key = processKeyOf(span.process);
-        firstActivity.set(key, Math.min(startMsOf(span) ?? Infinity, firstActivity.get(key) ?? Infinity));
+        const ms = Math.min(startMsOf(span) ?? Infinity, firstActivity.get(key)?.ms ?? Infinity);
+        firstActivity.set(key, { ms, hasId: processIdOf(span.process) !== undefined });
         // A failure of a forgotten process needs another edit.
         if (firstActivity.size > MAX_REMEMBERED) firstActivity.delete(firstActivity.keys().next().value!);
       }
@@ -143,23 +153,44 @@ export function createEvidenceCollector(): EvidenceCollector {
         }
         const lastFailureMs = operation.failures.reduce((latest, { startMs }) => Math.max(latest, startMs), 0);
         const line = last.request?.line ?? last.name;
-        return { ...successes, line, lastFailureMs, firstDroppedMs: firstDroppedMsOf(last), awaitsLogs };
+        const newestProcessMs = successes.processes.reduce((ms, each) => Math.max(ms, latestStartOf(each)), -Infinity);
+        return {
+          ...successes,
+          line,
+          lastFailureMs,
+          newestProcessMs,
+          firstDroppedMs: firstDroppedMsOf(last),
+          awaitsLogs,
+        };
       }
 
       return (group, { occurrences }) => {
         // Without the operation of the last failure, the time of that failure is unknown.
         const operation = operationOf(occurrences[0]!.summary);
         if (operation === undefined) return undefined;
-        const repeats = failedRequestsOf(occurrences).map((request) => repeatOf(group, request));
+        const requests = failedRequestsOf(occurrences);
+        const repeats = requests.map((request) => repeatOf(group, request));
         return {
           operation: { service: operation.service, label: operation.label },
           firstFailureMs: occurrences.reduce((first, each) => Math.min(first, firstFailureMsOf(each)), Infinity),
           failures: failuresOf(occurrences),
           repeats: repeats.filter(({ firstSuccessMs, awaitsLogs }) => firstSuccessMs < Infinity || awaitsLogs),
+          messages: failedMessagesOf(requests, repeats),
         };
       };
     },
   };
+}
+
+/** `repeats` has one item for each request. */
+function failedMessagesOf(requests: readonly FailedRequest[], repeats: readonly RepeatedRequest[]): FailedMessage[] {
+  const messages = new Map<string, FailedMessage>();
+  for (const [n, { line, lastProofMs, lastFailureMs }] of repeats.entries()) {
+    const { key } = requests[n]!.last.problem!;
+    const known = messages.get(key) ?? { key, line, isRepeated: false };
+    messages.set(key, lastProofMs > lastFailureMs ? { ...known, isRepeated: true } : known);
+  }
+  return [...messages.values()];
 }
 
 function operationOf({ failedOperation }: ReceivedTrace): FailedOperation | undefined {

@@ -96,6 +96,17 @@ export interface FixEvidence {
   /** For each process: its last failure, and its first known span. */
   readonly failures: readonly { readonly process: string; readonly lastMs: number; readonly activeMs: number }[];
   readonly repeats: readonly RepeatedRequest[];
+  /** The different error messages, newest first. A fix may cover the input of only one of them. */
+  readonly messages: readonly FailedMessage[];
+}
+
+export interface FailedMessage {
+  /** Equal for messages that differ only in their numbers and IDs. */
+  readonly key: string;
+  /** The last request that has failed with the message. */
+  readonly line: string;
+  /** True if a request with the message has succeeded since its last failure. */
+  readonly isRepeated: boolean;
 }
 
 /** A method and a URL for which the operation has both failed and succeeded. A time that does not exist is infinite. */
@@ -107,6 +118,8 @@ export interface RepeatedRequest {
   readonly lastProofMs: number;
   /** The processes in which the operation has succeeded. */
   readonly processes: readonly string[];
+  /** The first span of the newest of those processes. Infinite if one has no ID, which hides its restarts. */
+  readonly newestProcessMs: number;
   /** The first dropped request in which the operation may have succeeded. */
   readonly firstDroppedMs: number;
   /** True if a success does not count yet, because a log record with the error may still arrive. */

@@ -11,7 +11,7 @@ import type { ApplicationFrame } from '../recording/source-search/application-fr
 import { newSignal } from '../signal';
 import type { Signal } from '../signal';
 import { fixVerdictOf } from './fix-verdict';
-import type { FixVerdict, LastEditBefore } from './fix-verdict';
+import type { FixVerdict } from './fix-verdict';
 import type { LiveFeed } from './live-feed';
 
 export interface LivePlace {
@@ -48,7 +48,8 @@ export interface LiveProblems {
 export interface Sources {
   /** Resolves to undefined if no frame is the application's. */
   locate(recorded: RecordedFrames): Promise<Located | undefined>;
-  readonly lastEditBefore: LastEditBefore;
+  /** Returns the time of the last edit before `ms`, of one of these files or else of any source file, or -Infinity. */
+  lastEditBefore(ms: number, files?: readonly Uri[]): number;
   /** Reads the times at which the files were modified, because a watcher can miss a change. */
   inspect(files: readonly Uri[]): void;
   /** Fires after a change on disk. `moved` means that a file was created or deleted. */
@@ -128,7 +129,11 @@ export function createLiveProblems(feed: Feed, sources: Sources, onError: (error
     const evidence = sites.flatMap((site) => site.evidence ?? []);
     if (evidence.length < sites.length) return { kind: 'incomplete' };
     const { request, name } = sites[0]!.last;
-    return fixVerdictOf(evidence, request?.line ?? name, sources.lastEditBefore);
+    const stackFiles = sites.flatMap((site) => located.get(keyOf(site))?.stackFiles ?? []);
+    return fixVerdictOf(evidence, request?.line ?? name, {
+      anywhere: (ms) => sources.lastEditBefore(ms),
+      inStack: (ms) => sources.lastEditBefore(ms, stackFiles),
+    });
   }
 
   const subscriptions = [

@@ -3,6 +3,7 @@ import { Disposable, workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import { firstWhere } from '../../base/structures/binary-search';
 import { newSignal } from '../signal';
+import { isSameUri } from '../uris';
 import type { Sources } from './live-problems';
 
 interface WorkspaceSources extends Sources, Disposable {
@@ -18,27 +19,27 @@ const MAX_EDITS = 100_000;
 
 export function createWorkspaceSources(): WorkspaceSources {
   const changed = newSignal<'edited' | 'moved'>();
-  /** The times of the changes, in ascending order. */
-  const edits: number[] = [];
-  const countBefore = (ms: number): number => firstWhere(0, edits.length, (n) => edits[n]! >= ms);
+  /** The changes, in the order of their times. */
+  const edits: { readonly ms: number; readonly uri: Uri }[] = [];
+  const countBefore = (ms: number): number => firstWhere(0, edits.length, (n) => edits[n]!.ms >= ms);
   let watching: Disposable | undefined;
 
-  function record(ms: number): boolean {
+  function record(uri: Uri, ms: number): boolean {
     const at = countBefore(ms);
-    if (edits[at] === ms) return false;
-    edits.splice(at, 0, ms);
+    if (edits.slice(at, countBefore(ms + 1)).some((edit) => isSameUri(edit.uri, uri))) return false;
+    edits.splice(at, 0, { ms, uri });
     if (edits.length > MAX_EDITS) edits.shift();
     return true;
   }
 
   async function inspect(uri: Uri): Promise<void> {
     const stat = await workspace.fs.stat(uri).then(undefined, () => undefined);
-    if (stat !== undefined && record(stat.mtime)) changed.fire('edited');
+    if (stat !== undefined && record(uri, stat.mtime)) changed.fire('edited');
   }
 
   function onChange(uri: Uri, change: 'edited' | 'moved'): void {
     if (!SOURCE_FILE.test(uri.path) || GENERATED_FOLDER.test(workspace.asRelativePath(uri, false))) return;
-    record(Date.now());
+    record(uri, Date.now());
     changed.fire(change);
     // The event may arrive after the program has reloaded the file and responded.
     void inspect(uri);
@@ -52,7 +53,11 @@ export function createWorkspaceSources(): WorkspaceSources {
       // A source map can give the frame of a library a path that looks like the application's.
       return frame?.isMatch === true || workspace.workspaceFolders === undefined ? frame : undefined;
     },
-    lastEditBefore: (ms) => edits[countBefore(ms) - 1] ?? -Infinity,
+    lastEditBefore(ms, files) {
+      let at = countBefore(ms) - 1;
+      while (at >= 0 && files?.some((file) => isSameUri(file, edits[at]!.uri)) === false) at--;
+      return edits[at]?.ms ?? -Infinity;
+    },
     watch() {
       if (watching !== undefined) return;
       const watcher = workspace.createFileSystemWatcher('**/*');

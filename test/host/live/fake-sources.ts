@@ -4,17 +4,18 @@ import type { Sources } from '../../../src/host/live/live-problems';
 import { newSignal } from '../../../src/host/signal';
 
 export interface FakeSources extends Sources {
-  edit(ms: number): void;
+  /** Without a path, it changes every file. */
+  edit(ms: number, path?: string): void;
   /** The edit is known only after its file has been inspected. */
   editUnwatched(path: string, ms: number): void;
 }
 
 export function fakeSources(): FakeSources {
   const changed = newSignal<'edited'>();
-  const edits: number[] = [];
+  const edits: { ms: number; path: string | undefined }[] = [];
   const unwatched = new Map<string, number>();
-  function edit(ms: number): void {
-    edits.push(ms);
+  function edit(ms: number, path?: string): void {
+    edits.push({ ms, path });
     changed.fire('edited');
   }
   return {
@@ -32,6 +33,11 @@ export function fakeSources(): FakeSources {
       const stackFiles = own.map(({ path }) => ({ path }) as Uri);
       return own[0] && { location: own[0], uri: stackFiles[0], stackFiles };
     },
-    lastEditBefore: (beforeMs) => Math.max(...edits.filter((ms) => ms < beforeMs)),
+    lastEditBefore(beforeMs, files) {
+      const matching = edits.filter(
+        ({ path }) => path === undefined || (files?.some((file) => file.path === path) ?? true),
+      );
+      return Math.max(...matching.map(({ ms }) => ms).filter((ms) => ms < beforeMs));
+    },
   };
 }

@@ -22,7 +22,14 @@ interface Work {
 }
 
 /** A request whose consumer's spans are held back arrives completely at the next `flush`. */
-type Step = Work | 'edit' | 'restart' | 'flush' | { readonly held: Work } | { readonly logsError: Work };
+type Step =
+  | Work
+  | 'edit'
+  | 'edit helper'
+  | 'restart'
+  | 'flush'
+  | { readonly held: Work }
+  | { readonly logsError: Work };
 
 const KINDS = { internal: 1, server: 2, client: 3, producer: 4, consumer: 5 };
 const keyValues = (fields: Fields): object[] =>
@@ -92,6 +99,7 @@ function createSession(records = 10_000) {
   function run(step: Step): void {
     second++;
     if (step === 'edit') sources.edit(startMsOf(second));
+    else if (step === 'edit helper') sources.edit(startMsOf(second), '/app/helper.js');
     else if (step === 'restart') pid++;
     else if (step === 'flush')
       for (const each of held.splice(0)) take(batchOf(each, 'resourceLogs' in each ? 'logs' : 'traces'));
@@ -158,6 +166,13 @@ test.each<[string, Step[], string]>([
   ['an edit', [BAD, ...FIX], 'not-repeated'],
   ['a fix', [BAD, ...FIX, OK], 'passed'],
   ['a fix that the process reloads', [BAD, 'edit', OK], 'passed'],
+  ['an edit of another file that cannot have run', [BAD, 'edit helper', OK], 'no-restart'],
+  ['that edit in a later process', [BAD, 'restart', OK_B, 'edit helper', OK], 'no-restart'],
+  ['a fix in a helper', [BAD, 'edit helper', 'restart', OK], 'passed'],
+  ['that fix and further work', [BAD, 'edit helper', 'restart', OK_B, 'edit helper', OK], 'passed'],
+  ['a fix for one of two messages', [failing('GET /b', 'no stock of tea'), BAD, ...FIX, OK], 'not-repeated'],
+  ['a fix for both messages', [failing('GET /b', 'no stock of tea'), BAD, ...FIX, OK, OK_B], 'passed'],
+  ['a fix for one of two URLs with one message', [failing('GET /b', 'no stock'), BAD, ...FIX, OK], 'passed'],
   ['a fix and further work', [BAD, ...FIX, OK, ...FIX, OK], 'passed'],
   ['a refusal', [BAD, ...FIX, served('GET /a', 401)], 'not-repeated'],
   ['a refusal before the fix', [served('GET /a', 401), BAD, ...FIX, OK], 'passed'],
@@ -165,7 +180,7 @@ test.each<[string, Step[], string]>([
   ['that of a process that had served another route', [BAD, ...FIX, OK_B, 'edit', BAD, 'restart', OK], 'passed'],
   ['that failure without a restart', [BAD, 'edit', BAD, OK], 'same-process'],
   ['an edit that fixes nothing', [BAD, ...FIX, BAD], 'recurred'],
-  ['that edit, and a success by chance', [BAD, ...FIX, BAD, 'restart', OK], 'succeeded-before'],
+  ['that edit, and a success by chance', [BAD, ...FIX, BAD, 'restart', OK], 'no-further-edit'],
   ['that edit, and a fix', [BAD, ...FIX, BAD, ...FIX, OK], 'passed'],
   ['a success before the failure', [OK, BAD, ...FIX, OK], 'succeeded-before'],
   ['a success before the edit', [BAD, OK, ...FIX, OK], 'succeeded-before'],

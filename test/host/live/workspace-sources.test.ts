@@ -33,5 +33,5 @@ test.each([
   sources.watch();
   disk.onChange({ path: `/build/shop/${path}` });
   await vi.runAllTimersAsync();
-  expect([90, 95].map(sources.lastEditBefore)).toEqual([-Infinity, isEdit ? 90 : -Infinity]);
+  expect([90, 95].map((ms) => sources.lastEditBefore(ms))).toEqual([-Infinity, isEdit ? 90 : -Infinity]);
 });
