@@ -14,6 +14,9 @@ export type NameKind =
   | 'request'
   | 'path'
   | 'key'
+  | 'file'
+  /** A name that a program gives its own trace, a field or a round of votes. */
+  | 'words'
   /** The lanes. A `host` is a service or a machine. A `recipient` is named by a log, but has logged nothing. */
   | 'host'
   | 'queue'
@@ -72,6 +75,9 @@ function publicPart(name: string, kind: NameKind, isRoute: IsRoute): string {
       return publicTarget(name, isRoute);
     case 'key':
       return firstWordOfKey(name);
+    case 'words':
+      return name;
+    case 'file':
     case 'database':
       return name.replace(DATABASE_FOLDERS, '…/');
     case 'recipient':
