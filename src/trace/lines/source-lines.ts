@@ -9,7 +9,7 @@ import { identifyLine } from './identify-line';
 import { formatLineId, parseLineId } from './line-id';
 import { createLineTable, setLine } from './line-table';
 import type { LineContent, LineTable } from './line-table';
-import { indicesOf } from './short-lines';
+import { indicesOf, shortLinesOf } from './short-lines';
 
 export interface SourceLines {
   /** For a sequence diagram, it has the lines of all branches. */
@@ -51,6 +51,12 @@ export function lineIdOf(trace: Trace, event: number, isAlike: (event: number) =
 /** Returns undefined if the file has no such line any more, or if several lines fit. */
 export function findLineEvents(trace: Trace, id: string): LineEvents | undefined {
   return indexOf(trace).find(id);
+}
+
+/** Whether the file has its earlier shapes, and the line's text at its position. That suggests the line, but proves nothing. */
+export function fitsItsPosition(trace: Trace, text: string): boolean {
+  const [id, { allShapes, keys }] = [parseLineId(text), shortLinesOf(indexOf(trace).table)];
+  return id?.allShapes === allShapes && keys[id.position] === id.key;
 }
 
 function indexOf(trace: Trace): Index {

@@ -42,6 +42,15 @@ function followed(before: Trace, event: number, after: Trace): number {
   return note.event;
 }
 
+test('a note on an equal reply has a likely step after all requests were reworded', () => {
+  const exchanges = (verb: string): string[] =>
+    ['x', 'y', 'z'].flatMap((key) => [`c->>db: ${verb} ${key}`, 'db-->>c: ok']);
+  const before = story(exchanges('write'));
+  const event = sendsOf(before)[3]!;
+  expect(pinned(headingAt(before, event), story(exchanges('put')))).toMatchObject({ event: -1, likely: { event } });
+  expect(pinned(headingAt(before, event), story(exchanges('put').slice(2))).likely).toBeUndefined();
+});
+
 /** Each text marks the noted line with `*`. */
 function expectToFollow(before: readonly string[], after: readonly string[]): void {
   const [from, to] = [before, after].map((lines) => {

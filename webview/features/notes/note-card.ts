@@ -65,7 +65,9 @@ class NoteCard extends LitElement {
     const { named } = this;
     const go = (): void => emit(this, 'go', { index: likely.event });
     const confirm = (): void => emit(this, 'confirm-note', { note: named! });
-    return html`This note does not store its line. It probably belongs to
+    const cause =
+      this.note.isDetached === true ? 'The lines around this note have changed.' : 'This note does not store its line.';
+    return html`${cause} It probably belongs to
       <button class="see" @click=${go}>${describeNoteTarget(likely)}</button>.
       ${named === undefined ? nothing : html`<button class="see" @click=${confirm}>Confirm</button> ·`}`;
   }
