@@ -1,5 +1,5 @@
 // @module-tag slow
-/** A page has nothing of a lane that its author has hidden: not in its texts, its pictures or its embedded trace. */
+/** An output has nothing of a lane that its author has hidden: not in its texts, its pictures or its embedded trace. */
 import { expect, test } from 'vitest';
 import { openRun } from '../../src/player/run/open-run';
 import { openSequence } from '../../src/player/run/open-sequence';
@@ -61,6 +61,11 @@ test.each<[string, string, Page['scene']]>([
     const { text } = await sharer.share(entry);
     expect.soft(text.match(/.{0,30}unseen.{0,30}/gi), entry).toBeNull();
     expect.soft(text, entry).toMatch(/^(?=[^]*shop)(?=[^]*Shown note)/);
+  }
+  for (const entry of ['exportPicture', 'copyMermaid', 'insertRecording']) {
+    // The list of an insertion has offered the note on the lane.
+    const text = (await sharer.share(entry)).text.replace(/.*[Ll]ane unseen.*/g, '');
+    expect.soft([text.includes('shop'), text.match(/.{0,30}unseen.{0,30}/g)], entry).toEqual([true, null]);
   }
   const { run, html } = (await sharer.share('present')).deck!.pages[0]!;
   if (content === SPANS) expect(html, 'the failure stays').toMatch(/hidden lane 1 hidden operation \d failed/);

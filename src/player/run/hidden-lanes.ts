@@ -1,5 +1,5 @@
 /**
- * Removes the lanes that the author has hidden in a recording from its page. The findings, the times and the other ends
+ * Removes the lanes that the author has hidden in a recording from its pages and pictures. The findings, the times and the other ends
  * of messages refer to such a lane, so it keeps its index, gets a placeholder for its name, and is not drawn.
  */
 import { countText } from '../../base/wording/count';

@@ -19,7 +19,7 @@ const TEXT_ELEMENT = /<text\b.*?<\/text>/gs;
 interface Copies {
   /** The story includes the `noted` events. */
   offered(kind: PictureKind, noted: readonly number[]): Promise<Quotation[]>;
-  quoting(keys: readonly string[]): Recording;
+  quoting(keys: readonly string[], hiddenLanes: readonly string[]): Recording;
   inLook(look: Look): Recording;
   readonly lookOf: DrawnRun['lookOf'];
 }
@@ -27,11 +27,17 @@ interface Copies {
 /** Throws a message for the user if the subtree is missing. */
 export function copiesOf(uri: Uri, trace: Trace, part: RecordingPart, isLinked: boolean): Copies {
   const recordings = new Map<string, Recording>();
-  return { offered, quoting, lookOf, inLook: ({ settings }) => quoting(parseSettings(settings)?.quoted ?? []) };
+  return { offered, quoting, lookOf, inLook };
 
-  function quoting(keys: readonly string[]): Recording {
-    const id = keys.join();
-    if (!recordings.has(id)) recordings.set(id, recordingOf(trace, part, isLinked, quotedIn(uri, new Set(keys))));
+  function inLook({ settings }: Look): Recording {
+    const { quoted = [], hiddenLanes = [] } = parseSettings(settings) ?? {};
+    return quoting(quoted, hiddenLanes);
+  }
+
+  function quoting(keys: readonly string[], hiddenLanes: readonly string[] = []): Recording {
+    const id = `${keys.join()} ${hiddenLanes.join()}`;
+    if (!recordings.has(id))
+      recordings.set(id, recordingOf(trace, part, isLinked, { quoted: quotedIn(uri, new Set(keys)), hiddenLanes }));
     return recordings.get(id)!;
   }
 
