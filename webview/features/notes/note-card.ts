@@ -68,8 +68,8 @@ class NoteCard extends LitElement {
     const cause =
       this.note.isDetached === true ? 'The lines around this note have changed.' : 'This note does not store its line.';
     return html`${cause} It probably belongs to
-      <button class="see" @click=${go}>${describeNoteTarget(likely)}</button>.
-      ${named === undefined ? nothing : html`<button class="see" @click=${confirm}>Confirm</button> ·`}`;
+      <button class="see" @click=${go}>${describeNoteTarget(likely)}</button>
+      ${named === undefined ? nothing : html`· <button class="see" @click=${confirm}>Confirm</button> ·`}`;
   }
 
   #targetLink(target: string): TemplateResult | string {
