@@ -194,6 +194,6 @@ describe('a note', () => {
 it('links to the whole diagram, and counts a repeated message through its branches', () => {
   const whole = wholeOf(mermaidOf('a->>b: get', 'alt x', 'b->>a: ok', 'else y', 'b->>a: ok', 'end'));
   const [unique, , repeated] = sendsOf(whole).map((send) => linkTo('', whole, send, 1).slice(1));
-  expect(unique).toMatch(/^event=send:1&type=get&from=a&to=b&branches=line-[\w.]+&diagram=1$/);
+  expect(unique).toMatch(/^event=send:1&type=get&from=a&to=b&branches=line-[\w.-]+&diagram=1$/);
   expect(parseRunLocation(repeated!)).toMatchObject({ isWhole: true, place: { rule: { nth: 2 } } });
 });
