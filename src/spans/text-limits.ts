@@ -1,7 +1,7 @@
 /** Finds out whether a statement or a stack trace of a trace is too long to be read completely. */
 import { inRanges } from '../base/job';
-import { exceedsQueryLimit } from '../spans/general-name';
-import type { LinkedSpans } from '../spans/link-spans';
+import { exceedsQueryLimit } from './general-name';
+import type { LinkedSpans } from './link-spans';
 import type { SpanLimit } from '../trace/span-report/limits';
 import { stackIn } from '../trace/stacks/recorded-locations';
 import { exceedsStackLimit } from '../trace/stacks/stack';
