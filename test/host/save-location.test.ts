@@ -84,7 +84,10 @@ async function proposedBy(
 function exportPicture(uri: Uri, form: PictureFormat = 'svg'): Promise<void> {
   const pictures = createPictureExport(() => ({ uri, send() {} }) as never, host);
   void pictures.wish({ part: 'whole', form, theme: 'light' });
-  const run = { trace: { header: { model: 'request-reply' } }, notes: [] };
+  const run = {
+    trace: { header: { model: 'request-reply', seed: 1, facts: true }, origin: { kind: 'simulation' } },
+    notes: [],
+  };
   return pictures.start(run as never, 'save', { folds: [], parts: { whole: { total: 1 } } } as never);
 }
 
