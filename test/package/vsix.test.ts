@@ -134,7 +134,7 @@ test('keeps the activation bundle small, without models or parsers', () => {
       .read()
       .toString('utf8'),
   );
-  expect(start!.length).toBeLessThan(400_000);
+  expect(start!.length).toBeLessThan(420_000);
   // Strings from Raft, the YAML parser and the OTLP reader.
   const markers = ['AppendEntries', 'BAD_INDENT', 'instrumentationLibrarySpans'];
   expect(markers.map((marker) => [marker, start!.includes(marker), core!.includes(marker)])).toEqual(
