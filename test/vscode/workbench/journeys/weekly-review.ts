@@ -33,10 +33,11 @@ export async function reviewWeek(workbench: Workbench): Promise<void> {
   const exported = workbench.execute('faultline.exportPlayer');
   await acceptSaveDialog(page, /week\.html$/);
   await exported;
-  await toast(page, 'week.md lacks 1 public note').waitFor();
+  await toast(page, 'That text is included').waitFor();
   await workbench.screenshot('export-report');
   await page.locator('.notifications-toasts').getByRole('button', { name: 'Details' }).click();
   await page.locator('.view-line', { hasText: 'Included:' }).waitFor();
+  await page.locator('.view-line', { hasText: 'week.md lacks 1 public note' }).waitFor();
   await workbench.execute('workbench.action.closePanel');
 
   await workbench.openFile(DOCUMENT);
