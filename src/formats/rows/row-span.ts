@@ -150,7 +150,7 @@ function statusOf(
 ): Pick<Span, 'failed' | 'isOk' | 'message' | 'unknownStatus'> {
   const recordedCode = httpStatus === undefined ? (stringOf(row.status?.value) ?? row.status?.value) : undefined;
   const code = STATUS_WORDS.get(lowerCaseOf(recordedCode)) ?? statusCodeOf(recordedCode);
-  const error = errorOf(row.error?.value);
+  const error = errorOf(row.error?.value) ?? (deniesSuccess(row) ? '' : undefined);
   const tagged = row.status === undefined ? statusOfTags(attributes) : undefined;
   return {
     failed: code === STATUS_ERROR || error !== undefined || (httpStatus ?? 0) >= 500 || tagged?.failed === true,
@@ -158,6 +158,14 @@ function statusOf(
     message: stringOf(row.statusMessage?.value) ?? stringOf(error) ?? tagged?.message,
     unknownStatus: code < 0 ? JSON.stringify(recordedCode) : undefined,
   };
+}
+
+/** Only a column counts, and only without a status, because an attribute of that name can be a business result. */
+function deniesSuccess(row: Row): boolean {
+  return (
+    row.status === undefined &&
+    otherValues(row).some(({ success }) => success === false || lowerCaseOf(success) === 'false')
+  );
 }
 
 /** The status codes of OpenTelemetry have one digit. */

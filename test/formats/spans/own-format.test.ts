@@ -11,6 +11,7 @@ import { referenceOf, relationTo } from '../../../src/trace/file-parts';
 import { lanes, messages, open } from '../drawn';
 import { ENCODERS, printedNodeSpan } from './encoders';
 import type { TestSpan } from './encoders';
+import { explainedOf } from '../../../src/trace/span-report/explained';
 
 const TRACE = '5b8aa5a2d2c872e8321cf37308d69df2';
 const SECONDS = 1_772_445_600;
@@ -194,6 +195,17 @@ describe('a field that the reader ignores', () => {
       expect.stringContaining('“processID”'),
     ]);
   });
+});
+
+it.each<[object, boolean]>([
+  [{ success: false }, true],
+  [{ success: 'False' }, true],
+  [{ success: true }, false],
+  [{ success: false, status: 'OK' }, false],
+  [{ attributes: { success: false } }, false],
+])('a row with %j has failed: %s', (fields, failed) => {
+  const row = { trace_id: 't', span_id: 's', parent_id: null, name: 'pay', start_ms: SECONDS * 1000, duration_ms: 5 };
+  expect(explainedOf(open(lines([{ ...row, ...fields }])).trace)!.explanation.summary.failed).toBe(failed);
 });
 
 describe('several files', () => {
