@@ -1,7 +1,7 @@
 /** Orders the findings of a trace. The report opens at the first one. */
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/span-report/explanation';
 import type { Finding } from '../trace/span-report/explanation';
-import { rankOf } from '../trace/span-report/finding-kinds';
+import { findingKind, rankOf } from '../trace/span-report/finding-kinds';
 import { DOMINANT_SHARE } from '../trace/span-report/selection';
 import { TOLERANCE_NS, hasFlag } from './graph/span-graph';
 import type { SpanGraph } from './graph/span-graph';
@@ -14,9 +14,9 @@ export function inOrderOfImportance(findings: readonly Finding[], requestUs: num
     (a, b) => rankOf(a) - rankOf(b) || hasOnlyCallers(a) - hasOnlyCallers(b) || b.us - a.us,
   );
   const next = sorted.findIndex((finding) => finding.kind !== 'failure' || !finding.isHandled);
-  const { kind, us = 0 } = sorted[next] ?? {};
-  const isDominant = (kind === 'repeated' || kind === 'pool') && us >= requestUs * DOMINANT_SHARE;
-  return isDominant ? [sorted[next]!, ...sorted.toSpliced(next, 1)] : sorted;
+  const rival = sorted[next];
+  const isDominant = rival !== undefined && findingKind(rival).costsOnlyTime && rival.us >= requestUs * DOMINANT_SHARE;
+  return isDominant ? [rival, ...sorted.toSpliced(next, 1)] : sorted;
 }
 
 /** A request that succeeded has not handled the failure of a later job. */

@@ -8,6 +8,7 @@ import { shortReason } from '../../trace/span-report/short-reason';
 import { findingText, rowText, shareText } from '../../trace/span-report/text';
 import { LARGE_SHARE } from '../../trace/span-report/time-table';
 import { coveredUs } from '../../trace/span-report/tree-rows';
+import { findingKind } from '../../trace/span-report/finding-kinds';
 
 /** Beside a finding, a shorter time would only distract. */
 const MIN_SLOW_US = 100_000;
@@ -33,7 +34,7 @@ export function headlineOf(explanation: Explanation): string[] {
   const slow = timeSentence(slowest, summary.us);
   if (first === undefined || !opensOnFinding(explanation)) return [slow, ...found];
   const isStated = [first, ...further].some(
-    ({ kind, spans }) => (kind === 'repeated' || kind === 'pool') && spans.includes(slowest.span),
+    (finding) => findingKind(finding).costsOnlyTime && finding.spans.includes(slowest.span),
   );
   const isDominant = slowest.us >= Math.max(MIN_SLOW_US, summary.us * DOMINANT_SHARE);
   return isDominant && !isStated && further.length < MAX_FURTHER_FINDINGS ? [...found, slow] : found;

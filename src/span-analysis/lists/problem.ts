@@ -4,7 +4,7 @@ import type { RecordedFrames } from '../../trace/source-location';
 import type { SpanDetail } from '../../trace/span-report/explained';
 import { SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { Explanation, Finding, SpanError, TraceProblem } from '../../trace/span-report/explanation';
-import { TRACE_STATUSES, isProblem, presentationOf } from '../../trace/span-report/finding-kinds';
+import { TRACE_STATUSES, findingKind, isProblem, presentationOf } from '../../trace/span-report/finding-kinds';
 import { generalLabel, operationName } from '../../trace/span-report/operation';
 import { truncateMiddle } from '../../trace/span-report/short-reason';
 import { findingFrames, stacksOf } from '../../trace/span-report/span-source';
@@ -112,9 +112,10 @@ export function problemKeyOf(finding: Finding, explanation: Explanation): string
   const { spans } = explanation;
   const span = finding.spans[0]!;
   const peer = spans.texts[spans.callee[span]!];
-  if (kind === 'repeated')
+  const { groupedBy } = findingKind(finding);
+  if (groupedBy === 'handler')
     return JSON.stringify([kind, service, operationName(spans, handlerOf(span, explanation)).name]);
-  if (kind === 'pool') return JSON.stringify([kind, service, peer]);
+  if (groupedBy === 'peer') return JSON.stringify([kind, service, peer]);
   const error = errorOfFinding(finding);
   if (error !== undefined && hasMessage(error)) {
     const call = finding.caller === undefined ? undefined : [peer, error.status];
@@ -167,6 +168,5 @@ function kindText(finding: Finding, error: SpanError | undefined): string | unde
     // The service of a call has only received the status.
     return `${finding.caller === undefined ? '' : 'call with '}status ${finding.status}`;
   }
-  if (finding.kind === 'write') return 'write of a failed request';
-  return status && TRACE_STATUSES[status].text;
+  return findingKind(finding).term ?? (status && TRACE_STATUSES[status].text);
 }

@@ -8,7 +8,7 @@ import type {
   Finding,
   TimeComparison,
 } from '../../trace/span-report/explanation';
-import { TRACE_STATUSES, isProblem, presentationOf } from '../../trace/span-report/finding-kinds';
+import { TRACE_STATUSES, findingKind, isProblem, presentationOf } from '../../trace/span-report/finding-kinds';
 import { shortName } from '../../trace/span-report/text';
 import { hasMessage } from './error-pattern';
 import { errorOfFinding, problemKeyOf } from './problem';
@@ -78,6 +78,5 @@ function namedFinding(finding: Finding): NamedFinding {
 }
 
 function kindOf(finding: Finding): string {
-  if (finding.kind === 'write') return 'write of a failed request';
-  return finding.kind === 'failure' ? 'failure' : TRACE_STATUSES[presentationOf(finding).status!].text;
+  return findingKind(finding).term ?? TRACE_STATUSES[presentationOf(finding).status!].text;
 }

@@ -24,6 +24,7 @@ import { hasAccess } from './sessions';
 import { isStoreCall, storeOf } from './store';
 import type { Target } from './targets';
 import { openWritesOf, overlapping, targetsOf, windowOf } from './writers';
+import { findingKind } from '../../trace/span-report/finding-kinds';
 
 type Line = Omit<OverlapLine, 'span'>;
 
@@ -74,7 +75,7 @@ function withGap(line: Line | undefined, gap: string | undefined): Line | undefi
 
 /** Returns the failed calls, slow writes and pool waits: the longest with each statement, and then their repeats. */
 function examinedCalls(spans: readonly Span[], { findings, summary, focus }: Explanation): number[] {
-  const poolWaits = new Set(findings.flatMap((finding) => (finding.kind === 'pool' ? finding.spans : [])));
+  const poolWaits = new Set(findings.flatMap((finding) => (findingKind(finding).waitsForPool ? finding.spans : [])));
   const minNs = Math.max(MIN_SLOW_NS, (focus?.whole.summary ?? summary).us * 1000 * MIN_SLOW_SHARE);
   const isExamined = (span: Span, n: number): boolean => {
     if (poolWaits.has(n)) return true;

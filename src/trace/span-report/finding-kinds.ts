@@ -8,18 +8,104 @@ interface FindingKind {
   readonly status: TraceStatus | undefined;
   /** A codicon. */
   readonly icon: string;
+  /** The words for the kind in a list, if they are not those of its status. */
+  readonly term: string | undefined;
+  /** The finding states where time went, and nothing failed or was written twice. */
+  readonly costsOnlyTime: boolean;
+  /** The story and the pictures show each of its spans. */
+  readonly isAlwaysDrawn: boolean;
+  /** Its spans wait for connections that other requests may hold. */
+  readonly waitsForPool: boolean;
+  /** What the findings of one problem share: their route or job, their callee, or their error or else operation. */
+  readonly groupedBy: 'handler' | 'peer' | 'error';
 }
 
 const FINDING_KINDS: { readonly [K in Finding['kind']]: FindingKind } = {
-  failure: { rank: 3, status: 'errors', icon: 'error' },
-  late: { rank: 1, status: 'late', icon: 'warning' },
-  duplicate: { rank: 1, status: 'twice', icon: 'warning' },
-  write: { rank: 1, status: 'errors', icon: 'warning' },
-  retry: { rank: 2, status: 'retried', icon: 'debug-restart' },
-  repeated: { rank: 5, status: 'repeated', icon: 'sync' },
-  pool: { rank: 2, status: 'pool', icon: 'watch' },
-  recorded: { rank: 7, status: 'recorded', icon: 'warning' },
+  failure: {
+    rank: 3,
+    status: 'errors',
+    icon: 'error',
+    term: 'failure',
+    costsOnlyTime: false,
+    isAlwaysDrawn: true,
+    waitsForPool: false,
+    groupedBy: 'error',
+  },
+  late: {
+    rank: 1,
+    status: 'late',
+    icon: 'warning',
+    term: undefined,
+    costsOnlyTime: false,
+    isAlwaysDrawn: false,
+    waitsForPool: false,
+    groupedBy: 'error',
+  },
+  duplicate: {
+    rank: 1,
+    status: 'twice',
+    icon: 'warning',
+    term: undefined,
+    costsOnlyTime: false,
+    isAlwaysDrawn: false,
+    waitsForPool: false,
+    groupedBy: 'error',
+  },
+  write: {
+    rank: 1,
+    status: 'errors',
+    icon: 'warning',
+    term: 'write of a failed request',
+    costsOnlyTime: false,
+    isAlwaysDrawn: false,
+    waitsForPool: false,
+    groupedBy: 'error',
+  },
+  retry: {
+    rank: 2,
+    status: 'retried',
+    icon: 'debug-restart',
+    term: undefined,
+    costsOnlyTime: false,
+    isAlwaysDrawn: true,
+    waitsForPool: false,
+    groupedBy: 'error',
+  },
+  repeated: {
+    rank: 5,
+    status: 'repeated',
+    icon: 'sync',
+    term: undefined,
+    costsOnlyTime: true,
+    isAlwaysDrawn: false,
+    waitsForPool: false,
+    groupedBy: 'handler',
+  },
+  pool: {
+    rank: 2,
+    status: 'pool',
+    icon: 'watch',
+    term: undefined,
+    costsOnlyTime: true,
+    isAlwaysDrawn: true,
+    waitsForPool: true,
+    groupedBy: 'peer',
+  },
+  recorded: {
+    rank: 7,
+    status: 'recorded',
+    icon: 'warning',
+    term: undefined,
+    costsOnlyTime: false,
+    isAlwaysDrawn: false,
+    waitsForPool: false,
+    groupedBy: 'error',
+  },
 };
+
+export function findingKind({ kind }: Pick<Finding, 'kind'>): FindingKind {
+  return FINDING_KINDS[kind];
+}
 
 export const HEALTHY_RANK = 4;
 

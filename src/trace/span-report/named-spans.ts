@@ -1,6 +1,7 @@
 /** The spans that a report names, which the story and the pictures must show. */
 import type { Explanation, TimeRow } from './explanation';
 import { LARGE_SHARE } from './time-table';
+import { findingKind } from './finding-kinds';
 
 /** Returns the rows of the time tables and of the concurrent work that are large. */
 export function largeRows({ summary, time, after, concurrent }: Explanation): TimeRow[] {
@@ -12,7 +13,7 @@ export function largeRows({ summary, time, after, concurrent }: Explanation): Ti
 /** Returns the spans of the failures, retries and pool waits, and the spans with a large time of their own. */
 export function namedSpans(explanation: Explanation): Set<number> {
   const { findings, largeSpans } = explanation;
-  const found = findings.filter(({ kind }) => kind === 'failure' || kind === 'pool' || kind === 'retry');
+  const found = findings.filter((finding) => findingKind(finding).isAlwaysDrawn);
   return new Set([
     ...found.flatMap(({ spans }) => spans),
     ...largeRows(explanation).map(({ span }) => span),

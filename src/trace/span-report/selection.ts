@@ -1,6 +1,6 @@
 /** The spans that a finding or a row of the time table selects. */
 import type { ConcurrentRow, Explanation, Finding, TimeRow } from './explanation';
-import { isHandledCancellation } from './finding-kinds';
+import { findingKind, isHandledCancellation } from './finding-kinds';
 import { isInFocus } from './focus';
 import { operationKey } from './operation';
 
@@ -88,5 +88,5 @@ function isMinor(finding: Finding, all: readonly Finding[]): boolean {
   if (finding.kind === 'failure')
     return finding.succeededRequest !== undefined && all.every((each) => each.kind !== 'failure' || each.isHandled);
   if (finding.kind === 'recorded') return !finding.leads;
-  return finding.kind === 'repeated' || finding.kind === 'pool' || (finding.kind === 'retry' && finding.ok);
+  return findingKind(finding).costsOnlyTime || (finding.kind === 'retry' && finding.ok);
 }

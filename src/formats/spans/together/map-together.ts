@@ -35,6 +35,7 @@ import { GAP_NS } from './placed-span';
 import { processesOf, sharedCallsOf } from './shared-calls';
 import type { SharedRequest } from './shared-calls';
 import { togetherSteps } from './steps';
+import { findingKind } from '../../../trace/span-report/finding-kinds';
 
 interface TogetherOptions extends Pick<MapOptions, 'holes' | 'onHole'> {
   /** All traces of the recording. */
@@ -224,7 +225,7 @@ function hostDoubtOf(requests: readonly SharedRequest[]): Together['hosts'] {
 
 function backgroundOf(conflict: Conflict | undefined, { findings }: Explanation): BackgroundNote | undefined {
   if (conflict !== undefined) return CONFLICT_NOTES[conflict];
-  return findings.some(({ kind }) => kind === 'pool') ? POOL_NOTE : undefined;
+  return findings.some((finding) => findingKind(finding).waitsForPool) ? POOL_NOTE : undefined;
 }
 
 /** The further lines of a database's error would fill the diagram. The details of the span have them. */
