@@ -1,4 +1,5 @@
-/** Marks the statements that start and end a transaction, so that a picture can draw its extent. */
+/** Marks the statements that write, and those that start and end a transaction, so that a picture can select them. */
+import { WRITES } from '../../trace/incident/write-flag';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
 import type { SpanGraph } from '../graph/span-graph';
 import type { Statement } from '../statements/statement';
@@ -13,13 +14,15 @@ const EDGES: Partial<Record<Statement['kind'], number>> = {
 /** A span with further statements is no edge, because it does other work too. */
 export function markTransactionEdges(graph: SpanGraph): void {
   const statementsOf = createStatementReader(graph);
-  const edgeOfName = new Map<number, number>();
+  const flagOfName = new Map<number, number>();
   for (let span = 0; span < graph.name.length; span++) {
     if (!isQuery(graph, span)) continue;
-    if (!edgeOfName.has(graph.name[span]!)) {
+    if (!flagOfName.has(graph.name[span]!)) {
       const statements = statementsOf(span);
-      edgeOfName.set(graph.name[span]!, statements.length === 1 ? (EDGES[statements[0]!.kind] ?? 0) : 0);
+      const edge = statements.length === 1 ? (EDGES[statements[0]!.kind] ?? 0) : 0;
+      const writes = statements.some(({ kind }) => kind === 'write' || kind === 'key-value');
+      flagOfName.set(graph.name[span]!, writes ? WRITES : edge);
     }
-    graph.flags[span]! |= edgeOfName.get(graph.name[span]!)!;
+    graph.flags[span]! |= flagOfName.get(graph.name[span]!)!;
   }
 }

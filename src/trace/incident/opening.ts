@@ -1,0 +1,41 @@
+/** Decides which finding a picture marks at first, and whether a trace opens as that picture or as its timeline. */
+import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
+import type { Explanation, Finding } from '../span-report/explanation';
+import { isNeutral } from '../span-report/finding-kinds';
+import { opensOnFinding } from '../span-report/selection';
+
+/** A repeated write comes first, even before the error of a failed request, because that error is not its worst effect. */
+export function openingFinding(explanation: Explanation): number | undefined {
+  const repeat = explanation.findings.findIndex(
+    ({ operations = [] }) => operations.length > 0 && !isNeutral(operations),
+  );
+  if (repeat >= 0) return repeat;
+  return opensOnFinding(explanation) ? 0 : undefined;
+}
+
+/** The timeline is the better first view for latency, loops and ordinary errors, which have no order to follow. */
+export function opensAsSequence(explanation: Explanation): boolean {
+  if (explanation.together !== undefined) return true;
+  const finding = explanation.findings[openingFinding(explanation) ?? -1];
+  if (finding === undefined || finding.kind === 'repeated' || finding.kind === 'pool') return false;
+  return (
+    explanation.findings.some(isRepeatOrTimeout) || finding.spans.slice(0, 1).some((span) => isInJob(explanation, span))
+  );
+}
+
+function isRepeatOrTimeout(finding: Finding): boolean {
+  if (finding.kind === 'late' || finding.kind === 'duplicate' || (finding.operations?.length ?? 0) > 0) return true;
+  if (finding.kind !== 'retry') return false;
+  return (
+    finding.delivery !== undefined ||
+    finding.fault === 'timeout' ||
+    finding.attempts.some(({ result }) => result === 'no-response')
+  );
+}
+
+/** Returns whether a span runs in a consumer, or in a job that is linked to the request. */
+function isInJob({ spans: { parent, role, flags } }: Explanation, span: number): boolean {
+  for (let at = span; at >= 0; at = parent[at]!)
+    if (role[at] === SPAN_ROLE.consumer || (flags[at]! & SPAN_FLAG.otherRoot) !== 0) return true;
+  return false;
+}
