@@ -10,6 +10,7 @@ import type { ByEdition, Edition } from '../base/edition';
 import type { Problem } from '../base/problem';
 import type { Likeness } from '../diagram/structure/equal-nodes';
 import type { System } from '../diagram/system/system';
+import type { OutdatedNarration } from '../trace/lesson-types';
 import type { Change } from '../trace/compare/compare';
 import type { ResultBar } from '../trace/compare/stated-outcome';
 import type { FieldDifference } from '../trace/compare/content';
@@ -178,6 +179,8 @@ export interface DocumentInfo {
   readonly previewBar?: ResultBar | undefined;
   /** A short description, shown at the first step. */
   readonly about?: string;
+  /** Set if the run fails an expectation, so that the scenario's own sentences may describe another run. */
+  readonly outdated?: OutdatedNarration;
   /** Names the book's figure for this run, and how the run differs from it. */
   readonly bookFigure?: ByEdition<string>;
   /** The last line of the summary, if this run was repeated on a real system: “Same outcome on PostgreSQL 15.” */
@@ -522,6 +525,7 @@ export type HostMessage =
       readonly togetherNotes?: readonly TogetherNote[];
       /** Set if the list of received traces changed while the run stayed the same. */
       readonly executions?: DocumentInfo['executions'];
+      readonly outdated?: OutdatedNarration;
     }
   /** The text has errors, so the last valid run stays visible. Empty `problems` means that it is valid again. */
   | { readonly type: 'problems'; readonly problems: readonly Pick<Problem, 'line' | 'code' | 'message'>[] }

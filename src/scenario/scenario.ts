@@ -127,7 +127,7 @@ export interface ScenarioNote {
   /** `chapter/page#heading` */
   readonly see?: string;
   /** The text, in Markdown. */
-  readonly text?: string;
+  readonly text?: string | undefined;
   readonly highlight?: HighlightSpec | undefined;
   readonly author?: string;
   /** An ISO date, e.g. 2026-11-23. */

@@ -20,7 +20,19 @@ export interface EffectOrder {
   readonly unplaced: number;
 }
 
+/** What an author wrote about a run that now fails an expectation. */
+export interface OutdatedNarration {
+  /** The title to show instead, which states no outcome. */
+  readonly title: string;
+  /** Whether the scenario's description is among the texts. */
+  readonly hasAbout: boolean;
+  /** The written title, description and notes, in Markdown. */
+  readonly texts: readonly string[];
+}
+
 export interface Lesson {
+  /** Returns undefined while the run meets its expectations, and until it has finished. */
+  outdatedNarration?(): OutdatedNarration | undefined;
   /** Returns the reason why the run does not show the verdict of its scenario. */
   hiddenVerdictReason?(): string | undefined;
   /** Whether the run does not confirm an expectation of its scenario. A long run is not checked. */

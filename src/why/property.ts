@@ -2,6 +2,7 @@
 import { withoutMarkup } from '../base/markdown/inline-markup';
 import { expectationGoal, goalForInvariant } from '../explore/goal';
 import type { Goal } from '../explore/goal';
+import { notesOfRun } from '../scenario/narration';
 import { recoveryText } from '../scenario/run/recovery';
 import type { Scenario } from '../scenario/scenario';
 import { eventCaption } from '../trace/labels/caption';
@@ -122,9 +123,10 @@ export function violationsIn(
 }
 
 /** Only a note that cites the chapter notes explains the run. Any other note may be a reader's remark. */
-function notesUntil({ world, notes }: Scenario, trace: Trace, violation: number): Violation['notes'] {
+function notesUntil(scenario: Scenario, trace: Trace, violation: number): Violation['notes'] {
+  const { world } = scenario;
   if (world.model.sources !== undefined || (statedSeed(trace.header) ?? world.seed) !== world.seed) return [];
-  return notes
+  return notesOfRun(scenario, trace)
     .flatMap(({ at, see, text }) => (at && see && text ? [{ event: find(trace, at), text: withoutMarkup(text) }] : []))
     .filter(({ event }) => event >= 0 && trace.t[event]! <= trace.t[violation]!)
     .sort((a, b) => a.event - b.event);

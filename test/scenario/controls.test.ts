@@ -49,8 +49,6 @@ describe('the declaration', () => {
   });
 
   test.for<[string, string]>([
-    ['params.timeot', 'no value "params.timeot"'],
-    ['faults.2.slow.at, from: 1s, to: 2s', 'no value'],
     ['params.timeout, from: 1s, to: 1s', 'range is empty'],
     ['params.timeout, from: 2s, to: 1s', 'range is empty'],
     ['params.timeout, from: 1s', 'needs the key "to"'],
@@ -62,6 +60,13 @@ describe('the declaration', () => {
     const { problems } = parseScenario(textWith(KEY, set), MODELS);
     expect(problems).toMatchObject([{ severity: 'error', line: 13 }]);
     expect(problems[0]!.message).toContain(message);
+  });
+
+  test.for(['params.timeot', 'faults.2.slow.at, from: 1s, to: 2s'])('without a target is a warning: %s', (set) => {
+    const { problems, scenario } = parseScenario(textWith(KEY, set), MODELS);
+    expect(problems).toMatchObject([{ severity: 'warning', line: 13 }]);
+    expect(problems[0]!.message).toContain(`no value "${set.split(',')[0]}"`);
+    expect(scenario!.controls!.map(({ label }) => label)).toEqual(['C0']);
   });
 
   test.for<[string, object]>([

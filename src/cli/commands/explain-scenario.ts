@@ -7,7 +7,7 @@ import { stepLine, stepReport, stepReportLines } from '../../why/step-report';
 import { runToEnd } from '../../base/job';
 import { bookFigureLine } from '../../notes/book/figure-line';
 import { originalsOf } from '../../notes/course/namesake';
-import { pinNote } from '../../notes/user/pins';
+import { pinNotes } from '../../notes/user/pins';
 import { sectionOfStep } from '../../rpc/note-section';
 import type { DesignChange, Suspect } from '../../rpc/why';
 import { runUnjudged } from '../../scenario/run/run';
@@ -61,7 +61,7 @@ export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
   const { trace, end } = runUnjudged(scenario);
   if (end.error !== undefined) printDiagnostic(io, codeProblemText(source, 'error', end.error));
   else reportProblems(io, source.displayPath, unmatchedProblems(source.text, scenario, trace));
-  const notes = scenario.notes.map((note) => pinNote(note, trace));
+  const notes = pinNotes(scenario, trace).notes;
   const steps = stepsOf(
     trace,
     notes.map(({ event }) => event),
@@ -173,7 +173,7 @@ function explainStep(run: Explained, step: number, path: string): Output {
 
 function chapterNoteOf({ scenario, trace, steps }: Explained, step: number, path: string): string | undefined {
   const sections = runSections(scenario, trace, originalsOf(gallery(), basename(path), scenario));
-  const notes = scenario.notes.map((note) => pinNote(note, trace));
+  const notes = pinNotes(scenario, trace).notes;
   return sectionOfStep(notes, sections, steps.eventsOf(step));
 }
 

@@ -12,6 +12,7 @@ import type { Trace } from '../../trace/trace';
 import { markdownBlocks } from '../markdown/note-blocks';
 import { formatLocationHeading, formatEventRule } from './location-heading';
 import type { NoteLocation } from './location-heading';
+import { notesOfRun } from '../../scenario/narration';
 import { findHighlight } from '../../scenario/run/highlight';
 import { partName, relationTo } from '../../trace/file-parts';
 import { splitPart } from './part-heading';
@@ -35,7 +36,7 @@ export function pinNotes(
   scenario: Pick<Scenario, 'notes'>,
   trace: Trace,
 ): { readonly notes: readonly PinnedNote[]; readonly warnings: readonly PinWarning[] } {
-  const notes = scenario.notes.map((note) => pinNote(note, trace));
+  const notes = notesOfRun(scenario, trace).map((note) => pinNote(note, trace));
   const warnings = scenario.notes.flatMap((note, i) => unmatched(note, notes[i]!) ?? []);
   return { notes, warnings };
 }

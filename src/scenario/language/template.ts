@@ -6,11 +6,12 @@ import type { Draft } from '../edit/draft';
 import { entryLines, flowText, mergedRoot } from '../parse/standalone';
 import { entryAt, valueAt } from '../parse/yaml-tree';
 import type { Entry, MapTree } from '../parse/yaml-tree';
-import type { Expectation, Scenario } from '../scenario';
+import type { Scenario } from '../scenario';
 import { MAX_TITLE_CHARS } from '../schema/limits';
+import { templateChecks } from './template-checks';
 import { suggestedFaults } from './template-faults';
 
-/** The keys that determine the run or its layout, apart from `params`, `nodes` and `faults`. */
+/** The keys that determine the run or its layout, apart from `params`, `nodes`, `workload` and `faults`. */
 const SETUP_KEYS = [
   'seed',
   'regions',
@@ -23,19 +24,8 @@ const SETUP_KEYS = [
   'limits',
   'story',
   'linearization',
-  'workload',
 ];
-/** The expectations that name a property. Some properties are checked only if an expectation names them. */
-const PROPERTY_KINDS: readonly Expectation['kind'][] = [
-  'violated',
-  'holds',
-  'linearizable',
-  'notLinearizable',
-  'session',
-  'notSession',
-  'isolation',
-  'notIsolation',
-];
+const LINEARIZATION_LINE = 'linearization: true # Checks linearizability, and draws when each operation takes effect.';
 const MAX_EXPECTATIONS = 3;
 const MAX_INLINE_CHARS = 90;
 
@@ -52,6 +42,7 @@ export function newScenarioText(original: Draft, { see, isOfModel = false }: Tem
   const { model } = scenario.world;
   const root = mergedRoot(original.text, original.files)!;
   const faults = itemTexts(root, 'faults');
+  const checks = templateChecks(scenario);
   const setup = [
     'faultline: 1',
     `title: ${JSON.stringify(questionIn(query) ?? templateTitle(model))}`,
@@ -60,18 +51,23 @@ export function newScenarioText(original: Draft, { see, isOfModel = false }: Tem
     ...paramLines(root, scenario),
     ...nodeLines(root, scenario),
     ...SETUP_KEYS.flatMap((key) => entryAt(root, key) ?? []).flatMap(wrappedLines),
+    ...(checks.addsLinearization ? [LINEARIZATION_LINE] : []),
+    ...[entryAt(root, 'workload') ?? []].flat().flatMap(wrappedLines),
     'faults:',
     ...(isOfModel ? [] : faults.map((fault) => `  - ${fault}`)),
   ];
-  const properties = itemTexts(root, 'expect').filter((_, i) => PROPERTY_KINDS.includes(scenario.expect[i]!.kind));
+  const invariants = itemTexts(root, 'expect').filter((_, i) =>
+    ['violated', 'holds'].includes(scenario.expect[i]!.kind),
+  );
   const omitted = isOfModel ? faults : [];
-  const expectations = omitted.length === 0 ? properties : metExpectations(setup.join('\n'), properties, models);
+  const expectations = omitted.length === 0 ? invariants : metExpectations(setup.join('\n'), invariants, models);
   const suggested = suggestedFaults(setup.join('\n'), models).filter((fault) => !omitted.includes(fault));
   return [
     ...setup,
     ...suggestionLines('Uncomment a fault to see how the protocol reacts.', suggested),
     ...suggestionLines(`Or uncomment the faults of “${scenario.title}”.`, omitted),
-    ...(expectations.length === 0 ? [] : ['expect:']),
+    ...(expectations.length + checks.items.length === 0 ? [] : ['expect:']),
+    ...checks.items.map((item) => `  - ${item} # Faultline checks this property only if the file names it.`),
     ...suggestionLines('Uncomment a line to check it after each run.', expectations.slice(0, MAX_EXPECTATIONS)),
     ...(see === undefined ? [] : ['notes:', `  - see: ${see}`]),
     '',

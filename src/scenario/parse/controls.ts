@@ -86,8 +86,11 @@ function resolveControl(
   return [{ label: oneLine(label), path, values, texts, own: values.indexOf(own), isSwitch }];
 }
 
-/** Suggests the paths that have all written names, or else a similar path, or else lists what a control can set. */
-function unknownTarget(set: string, targets: readonly string[], declaration: Declaration): [] {
+/**
+ * Warns, because the run does not depend on a control: an author may have deleted its fault to see the effect. Suggests
+ * the paths that have all written names, or else a similar path, or else lists what a control can set.
+ */
+function unknownTarget(set: string, targets: readonly string[], { tree, report }: Declaration): [] {
   const partsOf = (path: string): string[] => path.toLowerCase().match(/[^.[\]/\s]+/g) ?? [];
   const having = (parts: readonly string[]): string[] =>
     parts.length === 0 ? [] : targets.filter((target) => parts.every((part) => partsOf(target).includes(part)));
@@ -95,11 +98,13 @@ function unknownTarget(set: string, targets: readonly string[], declaration: Dec
   const names = parts.filter((part) => !/^\d+$/.test(part));
   const corrected = names.map((name) => nearest(name, [...new Set(targets.flatMap(partsOf))]) ?? name);
   const candidates = [parts, names, corrected, corrected.slice(-1)].map(having).find(({ length }) => length > 0);
-  const message = `the scenario has no value "${set}" that a control can set`;
-  if (candidates?.length === 1) return fail(declaration, 'set', 'unknown-value', message, candidates[0]);
+  const message = `this control is not shown: the scenario has no value "${set}" that a control can set`;
   const inSection = having(corrected.slice(0, 1));
   const listed = candidates ?? (inSection.length > 0 ? inSection : targets);
-  return fail(declaration, 'set', 'unknown-value', `${message}; try ${joinWithOr(listed.slice(0, MAX_LISTED))}`);
+  const { span } = valueAt(tree, 'set') ?? tree;
+  if (candidates?.length === 1) report.warn('unknown-value', span, message, candidates[0]);
+  else report.warn('unknown-value', span, `${message}; try ${joinWithOr(listed.slice(0, MAX_LISTED))}`);
+  return [];
 }
 
 /** The scenario's own value always has a position. Returns no values after an error. */

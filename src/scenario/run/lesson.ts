@@ -5,9 +5,11 @@ import { worldView } from '../../kernel/world';
 import type { World } from '../../kernel/world';
 import { eventCaption } from '../../trace/labels/caption';
 import type { Sentence, Lesson } from '../../trace/lesson';
+import type { OutdatedNarration } from '../../trace/lesson-types';
 import type { PanelsData } from '../../trace/panels';
 import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
+import { narrationOf } from '../narration';
 import { readChart } from '../panels/chart';
 import { readFrames } from '../panels/frames';
 import { readRuns } from '../panels/runs';
@@ -22,6 +24,7 @@ import {
   laterExpectedViolation,
   meetsExpectations,
   placeVerdict,
+  refutesExpectation,
   verdictSentence,
 } from './verdict';
 
@@ -45,7 +48,15 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
     finalViolation,
     hiddenVerdictReason,
     failsExpectation,
+    outdatedNarration: onceOver(readOutdatedNarration),
   };
+
+  function readOutdatedNarration(trace: Trace): OutdatedNarration | undefined {
+    const narration = expect.length === 0 ? undefined : narrationOf(scenario);
+    const placed = narration && placement();
+    if (narration === undefined || (placed !== undefined && 'event' in placed)) return undefined;
+    return refutesExpectation(expect, world, trace) ? narration : undefined;
+  }
 
   function finalViolation(id: string): string | undefined {
     const invariant = world.spec.model.invariants.find((each) => each.id === id && each.isCumulative);

@@ -130,12 +130,27 @@ function leadingMetResults(expect: readonly Expectation[], world: World, trace: 
   const coverage = runCoverageOf(world);
   const results: ExpectationResult[] = [];
   for (const expectation of expect) {
-    const job = startJudging(expectation, trace, coverage);
-    for (let slice = 0; slice < MAX_SLICES; slice++) if (job.advance(STEPS_PER_SLICE)) break;
-    if (job.verdict?.ok !== true) break;
-    results.push(job.verdict);
+    const result = judgeInBudget(expectation, trace, coverage);
+    if (result?.ok !== true) break;
+    results.push(result);
   }
   return results;
+}
+
+/** Whether the run contradicts an expectation. One that exceeds its budget is neither met nor refuted. */
+export function refutesExpectation(expect: readonly Expectation[], world: World, trace: Trace): boolean {
+  const coverage = runCoverageOf(world);
+  return expect.some((expectation) => judgeInBudget(expectation, trace, coverage)?.ok === false);
+}
+
+function judgeInBudget(
+  expectation: Expectation,
+  trace: Trace,
+  coverage: ReturnType<typeof runCoverageOf>,
+): ExpectationResult | undefined {
+  const job = startJudging(expectation, trace, coverage);
+  for (let slice = 0; slice < MAX_SLICES; slice++) if (job.advance(STEPS_PER_SLICE)) break;
+  return job.verdict;
 }
 
 function unexpectedViolation(trace: Trace, expect: readonly Expectation[]): string | undefined {

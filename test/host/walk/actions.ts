@@ -191,7 +191,7 @@ function saveAs(reader: Reader): Promise<void> {
 
 function create(weight: number, applies: Action['applies'], command: string, argument?: string): Action {
   const run: Action['run'] = (reader, _, failure) => {
-    const source = command === 'copyToWorkspace' ? reader.uri.path : undefined;
+    const source = command === 'copyWithTexts' ? reader.uri.path : undefined;
     // A copy also gets the file that it extends.
     const execute = (): unknown => reader.window.execute(`faultline.${command}`, argument);
     return reader.act({ creates: source ? 2 : 1, failure }, execute, (created) => {
@@ -341,7 +341,8 @@ export const ACTIONS = {
   closeTab: { weight: 3, applies: ({ tab }) => tab !== undefined, run: closeTab },
   reload: browse(2, always, ({ window }) => window.reload()),
   newScenario: create(1, always, 'newScenario', 'request-reply'),
-  copy: create(2, (reader) => inDiagram(reader) && reader.uri.scheme !== 'file', 'copyToWorkspace'),
+  copy: create(2, (reader) => inDiagram(reader) && reader.uri.scheme !== 'file', 'copyWithTexts'),
+  flatCopy: create(1, (reader) => inDiagram(reader) && reader.uri.scheme !== 'file', 'copyToWorkspace'),
   findFailure: create(
     1,
     (reader) =>

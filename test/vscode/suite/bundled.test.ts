@@ -65,7 +65,7 @@ smokeTest('opens gallery items by id, in one tab', async () => {
 });
 
 async function copyScenario(): Promise<vscode.Uri> {
-  const copy = await vscode.commands.executeCommand<vscode.Uri | undefined>('faultline.copyToWorkspace', SCENARIO);
+  const copy = await vscode.commands.executeCommand<vscode.Uri | undefined>('faultline.copyWithTexts', SCENARIO);
   assert(copy, 'no copy was made');
   return copy;
 }

@@ -173,7 +173,7 @@ test('copies the base file together with a variant', async () => {
   const api = await extensionApi();
   const run = await api.runOf(source);
   await openView(source);
-  await vscode.commands.executeCommand('faultline.copyToWorkspace');
+  await vscode.commands.executeCommand('faultline.copyWithTexts');
   const copy = inWorkspace('reply-lost-with-key.scenario.yaml');
   await stepOf(copy, (step) => step !== undefined);
   assertEqual((await api.runOf(copy))?.hash, run?.hash, 'hash of the copy');

@@ -115,7 +115,7 @@ test('gives each copy of a bundled scenario the notes on the original', async ()
   const original = bundled(SCENARIO);
   const title = `# Notes on “Lost reply” <!-- faultline:/${SCENARIO} -->`;
   await fileWith('reply-lost.notes.md', `${title}\n\n## The whole run\n\nMine.\n`);
-  const copy = () => vscode.commands.executeCommand<vscode.Uri>('faultline.copyToWorkspace', original);
+  const copy = () => vscode.commands.executeCommand<vscode.Uri>('faultline.copyWithTexts', original);
   const uri = await copy();
   await (await extensionApi()).runOf(uri);
   await vscode.commands.executeCommand('faultline.addNote', { event: LOST, text: 'On the copy.' });

@@ -1,11 +1,13 @@
 /** Templates for the expectations section and for its badge, which counts the expectations that are met. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import { truncatedLine } from '../../../src/base/wording/text';
 import { countVerdicts } from './verdict-list';
 import type { Run } from '../../store/store';
 import { icon } from '../../ui/icon';
 import { withInlineCode } from '../../ui/text/inline-code';
 
+const MAX_OUTDATED_CHARS = 1_000;
 const ICONS = { met: 'pass', unmet: 'error', undecided: 'question' } as const;
 
 /** The expectations of a bundled scenario are tests of Faultline, and would be green beside a violation. */
@@ -30,7 +32,15 @@ export function unmetSentence(run: Run): TemplateResult | typeof nothing {
   const [first, ...others] = run.verdicts.filter(({ ok, undecided }) => !ok && !undecided);
   if (first === undefined) return nothing;
   const subject = others.length === 0 ? 'the expectation' : `${others.length + 1} expectations. The first is`;
-  return html`<p class="unmet-expectation">This run does not meet ${subject} “${withInlineCode(first.text)}”.</p>`;
+  return html`<p class="unmet-expectation">This run does not meet ${subject} “${withInlineCode(first.text)}”.</p>${outdatedFold(run)}`;
+}
+
+export function outdatedFold({ info: { outdated } }: Run): TemplateResult | typeof nothing {
+  if (outdated === undefined) return nothing;
+  return html`<details class="outdated-narration">
+    <summary>Outdated: the scenario’s texts describe another run</summary>
+    ${outdated.texts.map((text) => html`<p dir="auto">${truncatedLine(text, MAX_OUTDATED_CHARS)}</p>`)}
+  </details>`;
 }
 
 function verdictsText(verdicts: Run['verdicts']): string {

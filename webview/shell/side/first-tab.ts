@@ -9,6 +9,7 @@ import { truncatedLine } from '../../../src/base/wording/text';
 import { isNodeView } from '../../../src/diagram/scene/viewpoint';
 import type { PinnedNote, QuotedPassages, SectionAbout } from '../../../src/rpc/messages';
 import { nameNote } from '../../../src/rpc/named-note';
+import { outdatedFold } from '../../features/checks/verdicts';
 import { createClusterView } from '../../features/cluster/cluster-view';
 import { createExplanationView } from '../../features/explain/explanation-view';
 import type { ExplanationView } from '../../features/explain/explanation-view';
@@ -72,7 +73,10 @@ export function createFirstTab(
     render(run, tallFigures) {
       const leads = chapter.isLinked ? [backButton(run)] : [summary(run, tallFigures !== undefined), ownNotes(run)];
       const isChapter = run.info.kind === 'scenario' || chapter.isLinked;
-      render(html`${passages(run)}${leads}${isChapter ? chapterNote(run, tallFigures) : findings(run)}`, panel);
+      render(
+        html`${passages(run)}${run.seenBy === undefined ? outdatedFold(run) : nothing}${leads}${isChapter ? chapterNote(run, tallFigures) : findings(run)}`,
+        panel,
+      );
       const hasLead = leads.some((each) => each !== nothing);
       const key = `${isChapter ? chapter.sectionOf(run) : ''} ${hasLead ? store.step : ''}`;
       if (key !== topKey) panel.scrollTop = 0;

@@ -6,6 +6,7 @@ import { isDrawnByMermaid } from '../../../src/trace/authored';
 import { placingsOf } from '../../../src/diagram/scene/placings';
 import { defaultLanes } from '../../../src/diagram/structure/lane-order';
 import type { HostMessage, RestoredInvariant } from '../../../src/rpc/messages';
+import { markOutdated } from '../../../src/rpc/outdated-narration';
 import { spanFaults } from '../../../src/trace/story/spans';
 import { createColumns } from './columns';
 import type { CurrentStep } from '../steps/current-step';
@@ -79,6 +80,7 @@ export function createRunReceiver(
         target.togetherNotes = message.togetherNotes;
         target.verdicts = message.verdicts;
         if (message.executions !== undefined) Object.assign(target.info, { executions: message.executions });
+        if (message.outdated !== undefined) markOutdated(target.info, message.outdated);
         // Events with a note are part of the story, so request it again.
         if (target === state.run && target.complete) void loadStory(target).then(hidden.refreshStory);
         if (target === incoming && target.complete) showWhenLoaded(target, [loadStory]);

@@ -73,7 +73,7 @@ export function contentOf(
   if (notes === undefined) return authored === undefined ? withResultLabel(frame, content) : content;
   const sentence = authored === undefined ? sentenceNote(frame, isStory) : [];
   const annotated = withPinnedNotes(frame, withReminders(statements), notes);
-  return { title: titleOf(frame.scene.info), heads, statements: [...annotated, ...sentence], ring };
+  return { title: titleOf({ header: frame.scene.info.header }), heads, statements: [...annotated, ...sentence], ring };
 }
 
 function authoredBody(frame: TextFrame, isExport: boolean, walls: Walls | undefined): Body | undefined {

@@ -1,4 +1,4 @@
-/** “New Scenario…”: copies a starter, opens a Mermaid diagram, or starts from the setup of a bundled scenario. */
+/** “New Scenario…” and “Edit a Copy”: copy a starter, open a Mermaid diagram, or start from the setup of a bundled scenario. */
 import { WorkspaceEdit, window, workspace } from 'vscode';
 import type { Uri } from 'vscode';
 import { MODELS } from '../../../models/registry';
@@ -17,7 +17,7 @@ import { currentText } from '../../documents/extended-files';
 import { readText } from '../../files';
 import { uriOf } from '../../gallery';
 import type { Host } from '../../host';
-import { openSource } from '../../open';
+import { closeSource, openSource } from '../../open';
 import { showSearchPick } from '../../search-pick';
 import type { SearchChoices } from '../../search-pick';
 import { isBlankScenario } from '../open/open-scenario';
@@ -105,6 +105,14 @@ async function sourceOf(host: Host, choice: Choice | undefined): Promise<Templat
 async function createFrom(host: Host, source: TemplateSource, query?: string): Promise<Uri | undefined> {
   const text = await templateOf(source, query);
   return createScenario(host, { name: `${source.name}.scenario.yaml`, text: () => text, showsText: true });
+}
+
+/** “Edit a Copy”: writes the setup of a bundled scenario as one file. Resolves to its URI, or to undefined if cancelled. */
+export async function copySetup(host: Host, scenario: GalleryScenario): Promise<Uri | undefined> {
+  const copy = await createFrom(host, sourceOfScenario(scenario));
+  // The copy replaces the read-only text. The original's diagram stays, because it may have a what-if.
+  if (copy !== undefined) await closeSource(uriOf(scenario));
+  return copy;
 }
 
 async function templateOf(source: TemplateSource, query?: string): Promise<string> {

@@ -10,6 +10,7 @@ import { eventSources } from '../../../kernel/user-code';
 import type { World } from '../../../kernel/world';
 import { MODELS } from '../../../models/registry';
 import type { DocumentInfo, PinnedNote, Verdict } from '../../../rpc/messages';
+import { markOutdated } from '../../../rpc/outdated-narration';
 import { remedyTitleOf } from '../../../scenario/bundled-remedy';
 import { startJudging } from '../../../scenario/run/expect';
 import type { JudgeJob } from '../../../scenario/run/expect';
@@ -19,6 +20,7 @@ import { createReport } from '../../../scenario/parse/report';
 import type { ScenarioRun } from '../../../scenario/run/run';
 import { bookFigureLine } from '../../../notes/book/figure-line';
 import { introductionOf } from '../../../scenario/about';
+import { notesOfRun } from '../../../scenario/narration';
 import { sameOutcomeOf } from '../../../scenario/same-outcome';
 import type { ParsedScenario, Scenario } from '../../../scenario/scenario';
 import { reachesLimit } from '../../../trace/run-limit';
@@ -99,6 +101,7 @@ export async function runLive(
   const { expect } = scenario;
   const coverage = runCoverageOf(simulation.world);
   let judgeJob: JudgeJob | undefined;
+  let shownNotes: Scenario['notes'] | undefined;
   const completed = await inSlices(() => {
     const at = verdicts.length + notes.length;
     if (at < expect.length) {
@@ -107,12 +110,16 @@ export async function runLive(
         verdicts.push(verdictOf(judgeJob));
         judgeJob = undefined;
       }
-    } else if (at < expect.length + scenario.notes.length)
-      notes.push(pinNote(scenario.notes[at - expect.length]!, simulation.trace));
+    } else if (at < expect.length + scenario.notes.length) {
+      shownNotes ??= verdicts.every(({ ok }) => ok) ? scenario.notes : notesOfRun(scenario, simulation.trace);
+      notes.push(pinNote(shownNotes[at - expect.length]!, simulation.trace));
+    }
     return verdicts.length + notes.length === expect.length + scenario.notes.length;
   }, cancellation);
   if (!completed) return undefined;
 
+  const outdated = verdicts.every(({ ok }) => ok) ? undefined : simulation.trace.lesson?.outdatedNarration?.();
+  if (outdated !== undefined) markOutdated(run.info, outdated);
   run.verdicts = verdicts;
   run.notes = notes;
   run.restored = simulation.world.restored;

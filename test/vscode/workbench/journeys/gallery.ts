@@ -21,7 +21,7 @@ import type { Workbench } from '../workbench';
 
 const VARIANT = 'reply-lost-idempotency-key-';
 const LESSON_COUNT = CONTENTS.get('ch8')!.flatMap(({ names }) => Object.keys(names)).length;
-const COPY = 'reply-lost.scenario.yaml';
+const COPY = 'my-reply-lost.scenario.yaml';
 
 const variantsIn = ({ folder }: Workbench): string[] => readdirSync(folder).filter((name) => name.startsWith(VARIANT));
 

@@ -1,4 +1,4 @@
-/** Copies a bundled scenario into the workspace, where it can be edited. */
+/** Copies a bundled scenario into the workspace with its narration and its expectations, so that a teacher can edit those. */
 import { Uri } from 'vscode';
 import { isBundled } from '../bundled-files';
 import { exists, nameOf, readText } from '../files';
@@ -12,7 +12,7 @@ import { currentText, loadExtendedFiles, mayExtend } from './extended-files';
 import { isNamedByNotes } from './notes-files';
 
 /** Copies the file, the files it extends and the user's notes, and opens the copy's text beside its diagram. */
-export async function copyToWorkspace(host: Host, source: Uri): Promise<Uri | undefined> {
+export async function copyWithTexts(host: Host, source: Uri): Promise<Uri | undefined> {
   // Prefer the editor's text, which may be unsaved.
   const text = (await currentText(source)) ?? (await readText(source));
   const copy = await createScenario(host, {

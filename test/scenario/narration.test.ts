@@ -1,0 +1,82 @@
+/** The sentences of a scenario are shown only over a run that meets its expectations. */
+import { expect, test } from 'vitest';
+import { runLive } from '../../src/host/scenario/run/scenario-run';
+import { MODELS } from '../../src/models/registry';
+import { pinNotes } from '../../src/notes/user/pins';
+import { asChangedRun } from '../../src/scenario/changed-run';
+import { introductionOfRun } from '../../src/scenario/narration';
+import { parseScenario } from '../../src/scenario/parse/parse';
+import { runUnjudged } from '../../src/scenario/run/run';
+import type { Scenario } from '../../src/scenario/scenario';
+import { titleOf } from '../../src/trace/trace';
+
+const TITLE = 'The retry charges twice';
+const ABOUT = 'The shop cannot recognize a retry.';
+const NARRATION = 'alice will pay again.';
+const REMARK = 'Is this our bug?';
+
+function scenarioWith(
+  idempotencyKey: boolean,
+  expectation = 'violated: charged-at-most-once',
+  title = TITLE,
+): Scenario {
+  const text = `faultline: 1
+title: ${title}
+about: ${ABOUT}
+model: request-reply
+params: { timeout: 100ms, retries: 1, idempotencyKey: ${idempotencyKey} }
+nodes: { client: [alice], server: [shop] }
+workload: [{ at: 0ms, client: alice, op: charge }]
+faults: [{ lose: { type: Reply, nth: 1 } }]
+expect:
+  - ${expectation}
+notes:
+  - { at: { kind: lose }, text: ${NARRATION}, see: "ch8/unreliable-networks#lost-reply", highlight: { phrase: again } }
+  - { at: { kind: lose }, text: "${REMARK}", author: anna }
+`;
+  return parseScenario(text, MODELS).scenario!;
+}
+
+function shownTexts(scenario: Scenario): (string | undefined)[] {
+  const { trace } = runUnjudged(scenario);
+  return [
+    titleOf(trace),
+    introductionOfRun(scenario, trace),
+    ...pinNotes(scenario, trace).notes.map(({ text }) => text),
+  ];
+}
+
+test('a run that meets its expectations has all texts', () => {
+  expect(shownTexts(scenarioWith(false))).toEqual([TITLE, ABOUT, NARRATION, REMARK]);
+});
+
+test('a run that fails an expectation keeps only the reader’s note, and the link to the chapter note', () => {
+  const scenario = scenarioWith(true);
+  expect(shownTexts(scenario)).toEqual([scenario.world.model.title, undefined, undefined, REMARK]);
+  const [note] = pinNotes(scenario, runUnjudged(scenario).trace).notes;
+  expect([note!.see, note!.highlight, note!.event > 0]).toEqual([
+    'ch8/unreliable-networks#lost-reply',
+    undefined,
+    true,
+  ]);
+});
+
+test('an expectation over many runs does not refute one run', () => {
+  const overRuns = 'rate: { violated: charged-at-most-once, runs: 10, from: 0.5 }';
+  expect(shownTexts(scenarioWith(true, overRuns))).toEqual([TITLE, ABOUT, NARRATION, REMARK]);
+});
+
+test('a question and the title of a what-if stay, because they state no outcome', () => {
+  expect(shownTexts(scenarioWith(true, undefined, 'Does the retry charge twice?'))[0]).toBe(
+    'Does the retry charge twice?',
+  );
+  const whatIf = asChangedRun(scenarioWith(true), 'a change');
+  expect(shownTexts(whatIf)[0]).toBe(whatIf.title);
+});
+
+test('the editor gets the outdated texts for its fold', async () => {
+  const writability = { readOnly: false, bundled: false };
+  const { run } = (await runLive(scenarioWith(true), writability, { isCancellationRequested: false }, () => {}))!;
+  expect(run.info.outdated?.texts).toEqual([TITLE, ABOUT, NARRATION]);
+  expect(JSON.stringify([run.info.title, run.info.about, run.notes])).not.toMatch(/twice|recognize|again/);
+});
