@@ -1,0 +1,128 @@
+/** Lists what a request has read and written, with the things that each call is about. */
+import { createHiddenField } from '../../base/structures/hidden-field';
+import { factsOf } from '../../spans/facts/read-facts';
+import { namesEntity } from '../../spans/identifiers/mention';
+import { spanMentions } from '../../spans/identifiers/span-identifiers';
+import { keyMentions } from '../../spans/identifiers/statement-mentions';
+import type { Span } from '../../spans/span';
+import { hasFailed } from '../../spans/span-error';
+import type { Identifier } from '../../trace/identifier';
+import { accessesOf } from '../overlaps/access';
+import type { TargetAccess } from '../overlaps/access';
+import { sessionsOf } from '../overlaps/sessions';
+import type { Call, Period } from '../overlaps/sessions';
+import { isStoreCall, storeOf } from '../overlaps/store';
+import type { Store } from '../overlaps/store';
+import type { Target } from '../overlaps/targets';
+import type { ListedTrace } from '../trace-list';
+import { batchParents } from './batch-items';
+import { requestIdentifiers, requestSubjects } from './request-identifiers';
+
+/** One successful call on one table or key. */
+export interface StoreUse extends Period {
+  readonly span: Span;
+  /** An `update` can overwrite a value. An `other` write cannot: it counts, appends or sets an expiry. */
+  readonly effect: 'read' | 'lock' | 'insert' | 'update' | 'delete' | 'other';
+  readonly store: Store;
+  readonly target: Target;
+  /** What the call itself names, or else what its request is about. */
+  readonly things: readonly Identifier[];
+  /** The COMMIT or ROLLBACK that ends its transaction. */
+  readonly ending: (Period & { readonly span: Span; readonly isRollback: boolean }) | undefined;
+}
+
+type OpenUse = { -readonly [K in keyof StoreUse]: StoreUse[K] };
+
+const OVERWRITING_VERB = /^(?:update|merge|replace|upsert|findandmodify|(?:h?m?|p|json\.)set(?:ex)?\b|getset)/i;
+const DELETING_VERB = /^(?:delete|h?del|unlink|truncate)/i;
+const UPSERT = /\b(?:do|duplicate\s+key)\s+update\b/i;
+
+const known = createHiddenField<readonly Span[], readonly StoreUse[]>();
+
+/** In the order of their start. Of the equal calls of a loop, only the first and the last are listed. */
+export function storeUses(request: ListedTrace): readonly StoreUse[] {
+  let uses = known.get(request.spans);
+  if (uses === undefined) known.set(request.spans, (uses = firstAndLast(readUses(request))));
+  return uses;
+}
+
+/** A fast test that precedes `storeUses`. */
+export function mayWrite({ spans }: ListedTrace): boolean {
+  const changes = (span: Span): boolean =>
+    accessesOf(span, storeOf(span)).all.some(({ kind }) => kind === 'write' || kind === 'lock');
+  return spans.some((span) => factsOf(span).db !== undefined && isStoreCall(span) && changes(span));
+}
+
+export function isWrite({ effect, ending }: StoreUse): boolean {
+  return effect !== 'read' && effect !== 'lock' && ending?.isRollback !== true;
+}
+
+function readUses(request: ListedTrace): StoreUse[] {
+  const storeKey = (span: Span): string => JSON.stringify(storeOf(span));
+  const stores = new Set(request.spans.filter(isStoreCall).map(storeKey));
+  const thingsOf = createThingFinder(request);
+  const uses: StoreUse[] = [];
+  for (const key of stores) {
+    const store = JSON.parse(key) as Store;
+    for (const { calls } of sessionsOf(request.spans, store)) {
+      let open: OpenUse[] = [];
+      for (const call of calls)
+        for (const access of call.accesses) {
+          if (!('target' in access)) {
+            if (access.kind === 'end') for (const use of open) use.ending = endingOf(call);
+            open = [];
+          } else if (call.to < Infinity && !hasFailed(call.span) && storeKey(call.span) === key) {
+            const { span, from, to } = call;
+            const [effect, things] = [effectOf(access, span), thingsOf(span, access, store)];
+            open.push({ span, from, to, effect, store, target: access.target, things, ending: undefined });
+            uses.push(open.at(-1)!);
+          }
+        }
+    }
+  }
+  return uses.filter(({ things }) => things.length > 0).sort((a, b) => a.from - b.from);
+}
+
+function endingOf({ span, from, to }: Call): StoreUse['ending'] {
+  const { part, db } = factsOf(span);
+  const kind = db?.transactionEnds.find(({ at }) => at === from)?.kind ?? part ?? db?.query ?? span.name;
+  return { span, from, to, isRollback: hasFailed(span) || /rollback|abort/i.test(kind) };
+}
+
+function effectOf({ kind, label }: TargetAccess, span: Span): StoreUse['effect'] {
+  if (kind !== 'write') return kind;
+  if (/^insert/i.test(label)) return UPSERT.test(factsOf(span).db?.query ?? '') ? 'update' : 'insert';
+  return OVERWRITING_VERB.test(label) ? 'update' : DELETING_VERB.test(label) ? 'delete' : 'other';
+}
+
+function createThingFinder(request: ListedTrace): (span: Span, access: TargetAccess, store: Store) => Identifier[] {
+  const [subjects, inBatch] = [[...requestSubjects(request)], batchParents(request.spans)];
+  const isOwn = ({ kind, value }: Identifier): boolean =>
+    requestIdentifiers(request).some((each) => each.kind === kind && each.value === value);
+  return (span, { target }, store) => {
+    // A key such as `cart:alice` has no value that is certainly an identifier, so it needs the request's word for it.
+    const ofKey = store.isKeyValue ? keyMentions(target.id) : [];
+    const own = [...ofKey, ...(store.isKeyValue ? [] : spanMentions(span))].filter(
+      (mention) => namesEntity(mention) || subjects.some(({ value }) => value === mention.value),
+    );
+    if (!inBatch.has(span)) return own.length > 0 ? own : subjects;
+    // In a batch, a call belongs to this request only if it, or the item around it, names one of its identifiers.
+    let named = own;
+    for (let item = inBatch.get(span); named.length === 0 && item && inBatch.get(item); item = inBatch.get(item))
+      named = spanMentions(item).filter(namesEntity);
+    return named.filter(isOwn);
+  };
+}
+
+function firstAndLast(uses: readonly StoreUse[]): StoreUse[] {
+  const [first, last] = [new Map<string, StoreUse>(), new Map<string, StoreUse>()];
+  for (const use of uses) {
+    const { effect, store, target, things, span } = use;
+    const values = things.map(({ value }) => value).join(' ');
+    const statement = store.isKeyValue ? '' : factsOf(span).db?.query;
+    const key = `${effect} ${store.host} ${store.port} ${store.database} ${target.id} ${values} ${statement}`;
+    (first.has(key) ? last : first).set(key, use);
+  }
+  const kept = new Set([...first.values(), ...last.values()]);
+  return uses.filter((use) => kept.has(use));
+}
