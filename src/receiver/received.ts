@@ -168,10 +168,10 @@ export function createLiveTraces(
     const hasTypical = others.length >= MIN_SIMILAR;
     const entries = [entry, ...companions.map(index.entryOf)];
     const members = shownMembers(trace);
-    const sizes = members.map(({ spans, logs }) => [spans.length, logs.length]);
+    const revisions = entries.map(({ revision }) => revision);
     const rejected = members.reduce((sum, member) => sum + member.rejected, 0);
     const linkHoles = linkHolesOf(trace);
-    const input = JSON.stringify([sizes, rejected, linkHoles, companions.length === 0 && [hasTypical, pauses.all]]);
+    const input = JSON.stringify([revisions, rejected, linkHoles, companions.length === 0 && [hasTypical, pauses.all]]);
     if (input === drawnInput) return undefined;
     drawnInput = input;
     const reason = notAnalyzedText(entries);

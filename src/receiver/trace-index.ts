@@ -13,6 +13,7 @@ import { searchTextOf } from '../span-analysis/lists/trace-search';
 import { summarizeTrace } from '../span-analysis/trace-list';
 import { linkTraces } from '../spans/linked-traces';
 import type { LinkedTraces } from '../spans/linked-traces';
+import { createPeerNames } from '../spans/peer-names';
 import type { Log, Origin, Span } from '../spans/span';
 import { groupTraces, rootOf } from '../spans/trace-groups';
 import { droppedLabel } from './dropped';
@@ -32,6 +33,8 @@ export interface IndexedTrace {
   /** The start of the request, but no later than its arrival, so that a clock that is ahead cannot keep it first. */
   readonly orderMs: number;
   readonly summary: ReceivedTrace;
+  /** Increases with each change of its records, or of the names of its peers. */
+  readonly revision: number;
   /** The trace and those of its consumers. */
   readonly members: readonly BufferedTrace[];
   /** The spans of the members, without duplicates. */
@@ -70,6 +73,14 @@ export interface TraceIndex {
   choices(selected: BufferedTrace | undefined): TraceChoices;
 }
 
+interface CleanedTrace {
+  readonly spans: readonly Span[];
+  readonly revision: number;
+  namesRevision: number;
+  /** How often other traces have changed the name of one of its peers. */
+  renames: number;
+}
+
 /** Number of traces that are offered above the diagram. */
 const MAX_CHOICES = 190;
 /** The route of a trace is unknown until its root span arrives. By default, each SDK exports every 5 s. */
@@ -77,8 +88,9 @@ const ROOT_WAIT_MS = 10_000;
 
 export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pauses): TraceIndex {
   /** An entry is valid while the sum of its members' revisions is unchanged. */
-  const entries = new WeakMap<BufferedTrace, IndexedTrace & { readonly revision: number }>();
-  const cleaned = new WeakMap<BufferedTrace, { readonly revision: number; readonly spans: readonly Span[] }>();
+  const entries = new WeakMap<BufferedTrace, IndexedTrace>();
+  const cleaned = new WeakMap<BufferedTrace, CleanedTrace>();
+  const names = createPeerNames();
   const history = createHistory();
   const evidence = createEvidenceCollector();
   let links: LinkedTraces | undefined;
@@ -86,11 +98,20 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
   let hidden: ReadonlySet<string> = new Set();
   const isListed = ({ summary }: IndexedTrace | Tally): boolean => hidden.size === 0 || !hidden.has(routeKey(summary));
 
+  function cleanedOf(trace: BufferedTrace): CleanedTrace {
+    let known = cleaned.get(trace);
+    if (known?.revision !== trace.revision) {
+      const spans = runToEnd(groupTraces(trace.spans, names)).groups[0] ?? [];
+      known = { spans, revision: trace.revision, namesRevision: names.revision, renames: known?.renames ?? 0 };
+      cleaned.set(trace, known);
+    }
+    if (known.namesRevision !== names.revision && names.apply(known.spans)) known.renames++;
+    known.namesRevision = names.revision;
+    return known;
+  }
+
   function spansOf(trace: BufferedTrace): readonly Span[] {
-    const { revision } = trace;
-    if (cleaned.get(trace)?.revision !== revision)
-      cleaned.set(trace, { revision, spans: runToEnd(groupTraces(trace.spans)).groups[0] ?? [] });
-    return cleaned.get(trace)!.spans;
+    return cleanedOf(trace).spans;
   }
 
   function linksOf(): LinkedTraces {
@@ -103,7 +124,7 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
   function entryOf(trace: BufferedTrace): IndexedTrace {
     const consumers = linksOf().consumersOf.get(trace.id) ?? [];
     const members = [trace, ...consumers.map((id) => buffer.get(id)!)];
-    const revision = members.reduce((sum, member) => sum + member.revision, 0);
+    const revision = members.reduce((sum, member) => sum + member.revision + cleanedOf(member).renames, 0);
     const cached = entries.get(trace);
     if (cached?.revision === revision) return cached;
     const spans = members.flatMap(spansOf);
@@ -132,6 +153,8 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
 
   function all(): readonly IndexedTrace[] {
     if (ordered !== undefined) return ordered;
+    // Each trace may name a peer of any other one.
+    for (const trace of buffer.traces) cleanedOf(trace);
     // The sort is stable, so the most recent trace comes first among equals.
     const newest = [...buffer.traces]
       .reverse()

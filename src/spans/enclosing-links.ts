@@ -28,7 +28,7 @@ export function enclosingTarget(spans: readonly Span[], ids: SpanIds, i: number)
  */
 export function isAwaitedFollower(span: Span, parent: Span | undefined): boolean {
   // A client span lasts until the response, whichever reference its server span has.
-  if (span.kind === 'server' && parent?.kind === 'client') return true;
+  if (span.kind === 'server' && parent?.kind === 'client') return span.isTriggered !== true;
   if (parent === undefined || !isAwaitedBy(span, parent)) return false;
   return span.kind === 'server' || durationOf(span) > durationOf(parent) / 2;
 }

@@ -23,6 +23,7 @@ import { spanSequence } from './span-order';
 import { pairSpans } from './span-pairs';
 import type { SpanPairs } from './span-pairs';
 import { indexSpanIds, rootOf } from './trace-groups';
+import { withTriggeredWork } from './triggered-work';
 import type { SpanLimit } from '../trace/span-report/limits';
 
 export interface LinkOptions {
@@ -71,8 +72,10 @@ export function* linkSpans(
     byService,
   );
   yield;
-  const pairs = yield* pairSpans(recorded, ids, lanes);
-  const spans = hasEarlierRules ? recorded : withCancelledCalls(recorded, pairs);
+  const recordedPairs = yield* pairSpans(recorded, ids, lanes);
+  const marked = hasEarlierRules ? recorded : withTriggeredWork(recorded, recordedPairs, lanes);
+  const pairs = marked === recorded ? recordedPairs : yield* pairSpans(marked, ids, lanes);
+  const spans = hasEarlierRules ? recorded : withCancelledCalls(marked, pairs);
   yield;
   const root = outermostOf(spans.indexOf(rootOf(spans)!), spans, pairs);
   const facts = spans.map(factsOf);

@@ -1,8 +1,8 @@
 /** Finds the lane of a peer that has no span for a call: a lane that exists already, or an inferred lane. */
 import { factsOf } from './facts/read-facts';
 import { hostOf } from './urls';
-import { MAX_INSTANCES } from './lane-names';
 import type { LinkedSpans } from './link-spans';
+import { createPeerNames } from './peer-names';
 import type { Span } from './span';
 
 export interface Peers {
@@ -19,7 +19,9 @@ const HOST_SUFFIX = /(?:\.[\w-]+\.svc(?:\.cluster\.local)?)?(?::\d+)?$/;
 export function createPeers(context: Pick<LinkedSpans, 'spans' | 'lanes' | 'pairs'>): Peers {
   const { spans, lanes } = context;
   const byAddress = lanesByAddress(context);
-  const databases = databaseHosts(spans);
+  // Spans may come without the rest of their recording.
+  const ownNames = createPeerNames();
+  ownNames.learn(spans);
   const recorded = new Map(lanes.lanes.map(({ name }, lane) => [name.toLowerCase(), lane]));
   const inferred = new Map<string, number>();
   const usedNames = new Set<string>();
@@ -39,10 +41,8 @@ export function createPeers(context: Pick<LinkedSpans, 'spans' | 'lanes' | 'pair
     // `bank:8080` is the service `bank`, if that has a lane.
     const service = recorded.get(name.replace(HOST_SUFFIX, '').toLowerCase());
     if (service !== undefined && service !== lanes.of[i]) return service;
-    const hosts = databases.get(name)?.size ?? 0;
-    const host = address === undefined ? undefined : databases.get(name)?.get(hostKey(address));
-    if (hosts > 1 && hosts <= MAX_INSTANCES && host !== undefined) return inferredLane(`${name} ${host}`);
-    return inferredLane(name, endpointOf(span, name));
+    const serverName = factsOf(span).serverName ?? ownNames.serverNameOf(span);
+    return serverName === undefined ? inferredLane(name, endpointOf(span, name)) : inferredLane(serverName);
   }
 
   /** Returns one lane for each endpoint. Its first call names it, unless another endpoint has that name. */
@@ -81,29 +81,4 @@ function lanesByAddress({
     }
   }
   return byAddress;
-}
-
-/** Returns the servers behind each database name, so that a primary and its replica get two lanes. */
-function databaseHosts(spans: readonly Span[]): ReadonlyMap<string, ReadonlyMap<string, string>> {
-  const databases = new Map<string, Map<string, string>>();
-  const calls = spans.filter((span) => span.kind === 'client' && factsOf(span).db?.system !== undefined);
-  // An ORM may record only the host, while the driver's span inside it has the port too.
-  const parents = new Set(calls.flatMap((span) => (factsOf(span).address === undefined ? [] : [span.parent])));
-  for (const span of calls) {
-    const address = factsOf(span).address;
-    if (address === undefined || parents.has(span.id)) continue;
-    const name = factsOf(span).peer!;
-    let hosts = databases.get(name);
-    if (hosts === undefined) databases.set(name, (hosts = new Map()));
-    const key = hostKey(address);
-    if (!hosts.has(key)) hosts.set(key, address);
-  }
-  return databases;
-}
-
-/** The default ports of PostgreSQL, MySQL, SQL Server, Redis and MongoDB, which some drivers omit. */
-const DATABASE_PORT = /:(?:5432|3306|1433|6379|27017)$/;
-
-function hostKey(address: string): string {
-  return address.replace(DATABASE_PORT, '').replace(/^(?:127\.0\.0\.1|\[?::1\]?)(?=:|$)/, 'localhost');
 }

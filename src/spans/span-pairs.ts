@@ -47,7 +47,7 @@ export function* pairSpans(spans: readonly Span[], ids: SpanIds, { of: lane }: L
     if (i % SLICE === SLICE - 1) yield;
     parents[i] = parentOf(i);
     if (span.links.length > 0) spansWithLinks.push(i);
-    if (span.kind === 'server') {
+    if (span.kind === 'server' && span.isTriggered !== true) {
       const client = clientOf(span);
       if (client !== undefined) addPair(servers, client, i);
     } else if (span.kind === 'consumer') {
@@ -67,7 +67,8 @@ export function* pairSpans(spans: readonly Span[], ids: SpanIds, { of: lane }: L
   // A child on another lane received the call, even if it is not marked as a server.
   for (let i = 0; i < spans.length; i++) {
     const parent = parents[i]!;
-    if (parent >= 0 && lane[parent] !== lane[i] && spans[parent]!.kind === 'client') paired[parent] = 1;
+    if (parent < 0 || spans[i]!.isTriggered === true) continue;
+    if (lane[parent] !== lane[i] && spans[parent]!.kind === 'client') paired[parent] = 1;
   }
   // Handle polls first, because the spans that process their messages may precede them in the file.
   for (const i of spansWithLinks) {
@@ -107,12 +108,12 @@ export function* pairSpans(spans: readonly Span[], ids: SpanIds, { of: lane }: L
   }
 
   function linkConsumer(consumer: number): void {
+    const known = new Set(producers.get(consumer));
     for (const { trace, id } of spans[consumer]!.links) {
       const poll = pollOf.get(`${trace} ${id}`);
       const producer = findSpan(trace, id, 'producer');
       if (poll !== undefined) polled.set(consumer, { poll, producer: producer ?? -1 });
-      else if (producer !== undefined && producers.get(consumer)?.includes(producer) !== true)
-        addPair(producers, consumer, producer);
+      else if (producer !== undefined && known.size < known.add(producer).size) addPair(producers, consumer, producer);
     }
   }
 
@@ -155,7 +156,9 @@ function siblingCalls(
   paired: Uint8Array,
   lane: ArrayLike<number>,
 ): { readonly calls: [number, number][]; readonly skipsSiblings: boolean } {
-  const servers = spans.flatMap(({ kind }, i) => (kind === 'server' && paired[i] === 0 && parents[i]! >= 0 ? [i] : []));
+  const servers = spans.flatMap(({ kind, isTriggered }, i) =>
+    kind === 'server' && isTriggered !== true && paired[i] === 0 && parents[i]! >= 0 ? [i] : [],
+  );
   if (servers.length === 0) return { calls: [], skipsSiblings: false };
   const hasChildren = new Set(parents);
   const clients = new Map<number, number[]>();

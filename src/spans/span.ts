@@ -39,6 +39,8 @@ export interface Span {
   readonly outcomeUnknown?: boolean | undefined;
   /** True if the trace shows that the caller cancelled this HTTP call. Linking the spans sets it. */
   readonly isCancelled?: boolean | undefined;
+  /** True for a server span that its parent call has only triggered. Linking the spans sets it, and `follows`. */
+  readonly isTriggered?: boolean | undefined;
   /** The error message. */
   readonly message?: string | undefined;
 }

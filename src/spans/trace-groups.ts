@@ -6,6 +6,8 @@ import { readAllFacts } from './facts/join-facts';
 import { linkTraces } from './linked-traces';
 import type { LinkedTraces } from './linked-traces';
 import { withoutParentCycles } from './parent-cycles';
+import { createPeerNames } from './peer-names';
+import type { PeerNames } from './peer-names';
 import type { Span, SpanIds } from './span';
 import { compareTexts, compareTiedSpans } from './span-order';
 import { SPAN_LIMITS } from '../trace/span-report/limits';
@@ -20,7 +22,11 @@ export interface TraceGroups {
   readonly linkHoleOf: LinkedTraces['holeOf'];
 }
 
-export function* groupTraces(recorded: readonly Span[]): Generator<void, TraceGroups> {
+/** `names` has what the earlier spans of the recording have shown, and learns from these. */
+export function* groupTraces(
+  recorded: readonly Span[],
+  names: PeerNames = createPeerNames(),
+): Generator<void, TraceGroups> {
   const ids = yield* indexSpanIds(recorded);
   const spans = yield* withoutParentCycles(recorded, (span) => parentIndex(recorded[span]!, ids));
   yield* readAllFacts(spans, ids);
@@ -54,6 +60,7 @@ export function* groupTraces(recorded: readonly Span[]): Generator<void, TraceGr
       if (span.links.length > 0) linked.push(span);
     }
   });
+  yield* namePeers([...traces.values()], names);
   const { consumersOf, joined, holeOf } = linkTraces(linked, (id) => traces.get(id));
   const groups = [...traces]
     .filter(([id]) => !joined.has(id))
@@ -67,6 +74,18 @@ export function* groupTraces(recorded: readonly Span[]): Generator<void, TraceGr
         b.spans.length - a.spans.length || a.start - b.start || compareTexts(a.spans[0]!.trace, b.spans[0]!.trace),
     );
   return { groups: groups.map((group) => group.spans), traces, repeated, linkHoleOf: holeOf };
+}
+
+function* namePeers(traces: readonly (readonly Span[])[], names: PeerNames): Generator<void, void> {
+  for (const step of [names.learn, names.apply]) {
+    let work = 0;
+    for (const spans of traces) {
+      step(spans);
+      if ((work += spans.length) < SLICE) continue;
+      work = 0;
+      yield;
+    }
+  }
 }
 
 /** A server span can have the id of its client span as both its id and its parent, which is no cycle. */

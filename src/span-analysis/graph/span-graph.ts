@@ -267,7 +267,7 @@ function* columnsOf(linked: LinkedSpans): Generator<void, Columns> {
     if (!isInner && (flags[i]! & SPAN_FLAG.poolWait) === 0) flags[i]! |= SPAN_FLAG.call;
     if (role[i] !== SPAN_ROLE.client) return;
     for (let at = firstChild[i]!; at < firstChild[i + 1]! && server[i]! < 0; at++)
-      if (role[children[at]!] === SPAN_ROLE.server) server[i] = children[at]!;
+      if (isServer(children[at]!)) server[i] = children[at]!;
     if (server[i]! >= 0) flags[i]! |= SPAN_FLAG.hasServer;
     // The server half of a span with a shared ID may leave the name to the client half.
     if (server[i]! >= 0 && texts[name[server[i]!]!] === '') name[server[i]!] = internName(spans[i]!);
@@ -281,7 +281,7 @@ function* columnsOf(linked: LinkedSpans): Generator<void, Columns> {
     const servers = isRequest ? childrenOf(tree, i).filter(isServer) : serversBelow(i);
     return servers.some((other) => column[other] !== column[server[i]!]);
   };
-  const isServer = (i: number): boolean => role[i] === SPAN_ROLE.server;
+  const isServer = (i: number): boolean => role[i] === SPAN_ROLE.server && spans[i]!.isTriggered !== true;
   /** The search ends at each call with a server, so that nested calls take linear time. */
   const serversBelow = (call: number): number[] => {
     const [outers, servers]: [number[], number[]] = [[call], []];

@@ -25,6 +25,10 @@ export interface SpanFacts {
   readonly peerService: string | undefined;
   /** A name for the peer of a call that has no span of its own, or else its address. */
   readonly peer: string | undefined;
+  /** The peer as the span has it. It is set if the rest of the recording has changed `peer`; see `peer-names.ts`. */
+  readonly recordedPeer?: string | undefined;
+  /** The database with its address, if the recording has several servers of that database. */
+  readonly serverName?: string | undefined;
   /** The name of the instrumentation, or ''. */
   readonly scope: string;
   /** The name says that the span handles an error or sends the response, so it is no new work. */
