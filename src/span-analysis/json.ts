@@ -35,10 +35,16 @@ export function explanationJson(explanation: Explanation, spans: readonly Span[]
   const { summary, findings, time, path, concurrent, after, missingSpans, comparison } = explanation;
   const unfinished = unfinishedSpans(explanation).map((span) => spans[span]!.id);
   const incomplete = holesOf(explanation);
+  const whole = explanation.focus?.whole ?? explanation;
   return {
     ...summaryJson(summary),
     ...(incomplete.length > 0 && { incomplete }),
     missingSpans,
+    clockShifts: whole.clockShifts?.map(({ lane, aheadUs }) => ({
+      lane: whole.spans.laneNames[lane],
+      aheadMs: toMs(aheadUs),
+    })),
+    batches: whole.batches?.map((batch) => ({ ...batch, span: spans[batch.span]!.id })),
     ...(unfinished.length > 0 && { unfinished }),
     findings: findings.map((finding) => ({
       kind: finding.kind,

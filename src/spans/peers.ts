@@ -1,4 +1,5 @@
 /** Finds the lane of a peer that has no span for a call: a lane that exists already, or an inferred lane. */
+import { nodeName } from '../trace/names';
 import { factsOf } from './facts/read-facts';
 import { hostOf } from './urls';
 import type { LinkedSpans } from './link-spans';
@@ -10,6 +11,8 @@ export interface Peers {
   laneOf(span: number): number;
   /** The spans whose peer is one of several instances of a service, and was chosen by its address. */
   readonly guessed: readonly number[];
+  /** Maps the names that lanes have without the rest of the recording to those lanes. */
+  readonly formerLanes: ReadonlyMap<string, number>;
 }
 
 const DEFAULT_PORT = /:(?:80|443)$/;
@@ -26,9 +29,19 @@ export function createPeers(context: Pick<LinkedSpans, 'spans' | 'lanes' | 'pair
   const inferred = new Map<string, number>();
   const usedNames = new Set<string>();
   const guessed: number[] = [];
-  return { laneOf, guessed };
+  const formerLanes = new Map<string, number>();
+  return { laneOf, guessed, formerLanes };
 
   function laneOf(i: number): number {
+    const [span, lane] = [spans[i]!, findLane(i)];
+    const { recordedPeer } = factsOf(span);
+    if (recordedPeer === undefined || lane < 0) return lane;
+    const names = [ownNames.serverNameOf(span) ?? recordedPeer, endpointOf(span, recordedPeer)];
+    for (const name of names.map(nodeName)) if (!formerLanes.has(name)) formerLanes.set(name, lane);
+    return lane;
+  }
+
+  function findLane(i: number): number {
     const span = spans[i]!;
     const address = factsOf(span).address;
     const known = address === undefined ? undefined : byAddress.get(address);

@@ -137,10 +137,11 @@ export function* mapSpans(
     const { explanation, detail } = yield* explainSpans(linked, events);
     const comparison = yield* compareWithTypical(explanation, explain.others);
     const others = explain.others.map(otherTraceOf);
+    const formerLanes = Array.from(messages.formerLanes, ([id, lane]) => ({ id, lane }));
     setOriginFacts(builder.trace, {
       kind: 'spans',
       explained: {
-        explanation: { ...explanation, comparison, holes, keys },
+        explanation: { ...explanation, comparison, holes, keys, ...(formerLanes.length > 0 && { formerLanes }) },
         detail,
         others,
         overlaps: {

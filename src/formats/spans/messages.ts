@@ -10,7 +10,8 @@ import { requestType } from './message';
 import type { Message, MessageContext } from './message';
 import { addCallMessages, addParentMessages, addQueueMessage } from './paired-messages';
 import { createPeers } from '../../spans/peers';
-import { addUnpairedMessages, findWrapperCalls } from './unpaired-messages';
+import type { Peers } from '../../spans/peers';
+import { addTriggerMessage, addUnpairedMessages, findWrapperCalls } from './unpaired-messages';
 
 const SLICE = 10_000;
 
@@ -22,6 +23,7 @@ export interface Messages {
   readonly missing: readonly number[];
   /** Notes for the user on what was guessed or merged. */
   readonly notes: readonly string[];
+  readonly formerLanes: Peers['formerLanes'];
 }
 
 export function* messagesOf({ spans, lanes, pairs, outcomes, clockOffset }: LinkedSpans): Generator<void, Messages> {
@@ -64,8 +66,9 @@ export function* messagesOf({ spans, lanes, pairs, outcomes, clockOffset }: Link
     if (serverSpans !== undefined) addCallMessages(context, i, serverSpans);
     const producerSpans = producers.get(i);
     if (producerSpans !== undefined) for (const producer of producerSpans) addQueueMessage(context, producer, i);
+    if (span.isTriggered === true) addTriggerMessage(context, i, peers);
     // Paired spans already have their messages.
-    if (
+    else if (
       producerSpans === undefined &&
       (kind !== 'server' || paired[i] === 0) &&
       !(kind === 'consumer' && factsOf(span).peer !== undefined)
@@ -73,7 +76,8 @@ export function* messagesOf({ spans, lanes, pairs, outcomes, clockOffset }: Link
       addParentMessages(context, i);
     if (serverSpans === undefined && producerSpans === undefined) addUnpairedMessages(context, i, peers, wrappers);
   }
-  return { messages, bars, missing, notes: [...lanes.notes, ...guessNotes(context, peers.guessed)] };
+  const notes = [...lanes.notes, ...guessNotes(context, peers.guessed)];
+  return { messages, bars, missing, notes, formerLanes: peers.formerLanes };
 
   /** Records a span whose parent is missing. A server or consumer span gets a message from an unknown sender. */
   function addOrphan(i: number): void {

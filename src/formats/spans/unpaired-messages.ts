@@ -68,6 +68,27 @@ export function addUnpairedMessages(context: MessageContext, i: number, peers: P
   }
 }
 
+/** Adds the request of triggered work. It comes from the peer of the call that triggered it, if the call names one. */
+export function addTriggerMessage(
+  { spans, lanes, pairs, messages }: MessageContext,
+  server: number,
+  peers: Peers,
+): void {
+  const call = pairs.parents[server]!;
+  const peer = peers.laneOf(call);
+  const isFromPeer = peer >= 0 && peer !== lanes.of[server];
+  messages.push({
+    from: isFromPeer ? peer : lanes.of[call]!,
+    to: lanes.of[server]!,
+    sender: isFromPeer ? -1 : call,
+    receiver: server,
+    type: requestType(spans[server]!),
+    isReply: false,
+    arrivedAt: spans[server]!.start,
+    fate: 'arrives',
+  });
+}
+
 function isAnsweredByQueue({ spans, outcomes }: MessageContext, i: number): boolean {
   const span = spans[i]!;
   return span.kind === 'client' && span.links.length === 0 && isEnqueue(span) && outcomes.of[i] === OUTCOME.answered;

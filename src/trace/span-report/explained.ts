@@ -64,3 +64,11 @@ export interface SpanLog {
 export function explainedOf({ origin }: Trace): Explained | undefined {
   return origin.kind === 'spans' ? origin.explained : undefined;
 }
+
+/** Returns the id that a lane has now. The rest of a recording can rename the lane that a note or a view has stored. */
+export function currentLaneId(trace: Trace, storedId: string): string {
+  const { nodes } = trace.header;
+  if (nodes.some(({ id }) => id === storedId)) return storedId;
+  const former = explainedOf(trace)?.explanation.formerLanes?.find(({ id }) => id === storedId);
+  return nodes[former?.lane ?? -1]?.id ?? storedId;
+}

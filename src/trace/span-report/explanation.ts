@@ -31,6 +31,14 @@ export interface Explanation extends Timing {
   readonly holes?: readonly string[];
   /** The limits that the analysis has reached, if there are any. */
   readonly limits?: readonly SpanLimit[];
+  /** The lanes whose times are shifted by a millisecond or more, and how far the clock of each is ahead. */
+  readonly clockShifts?: readonly { readonly lane: number; readonly aheadUs: number }[];
+  /** The names that lanes have without the rest of the recording. Stored notes and views may use them. */
+  readonly formerLanes?: readonly { readonly id: string; readonly lane: number }[];
+  /** The batches that the request shares with other requests, in order of their start. */
+  readonly batches?: readonly SharedBatch[];
+  /** The spans of those batches that belong to other requests. They are in no finding. */
+  readonly foreignSpans?: readonly number[];
   /** True for a trace in the receiver, which may get more spans at any time. */
   readonly isLive?: boolean;
   readonly spans: SpanTable;
@@ -58,6 +66,14 @@ export interface Explanation extends Timing {
   readonly omitsTexts?: boolean;
   /** Set if this explains only the subtree of `root`. */
   readonly focus?: Focus;
+}
+
+export interface SharedBatch {
+  readonly span: number;
+  /** The number of its messages. */
+  readonly size: number;
+  /** True if it failed only in spans that belong to other requests. */
+  readonly failedForOthers: boolean;
 }
 
 interface Focus {
@@ -117,6 +133,8 @@ export interface TraceSummary extends Named {
   readonly problem?: TraceProblem | undefined;
   /** Set instead of `problem` if the request has a 4xx status, and no finding points to a fault of the program. */
   readonly clientError?: TraceProblem | undefined;
+  /** True if a batch with its message has failed for another request. The request then shows no fix. */
+  readonly isInFailedBatch?: boolean;
   /** Set in a list of traces. */
   readonly request?: RequestIdentity | undefined;
   /** True if the trace has a finding of kind `recorded`, whatever its status. */
@@ -155,8 +173,19 @@ export interface TraceProblem extends Named {
   readonly originId?: string | undefined;
   /** The keys of the problems that the trace's further findings would have. */
   readonly furtherKeys?: readonly string[];
+  /** Set if the problem lies in batches of several requests, so that a list counts it once. */
+  readonly shared?: SharedOccurrence | undefined;
   /** For a slow request: the usual time of its route. */
   readonly usualUs?: number;
+}
+
+export interface SharedOccurrence {
+  /** The IDs of the traces of those batches. */
+  readonly batches: readonly string[];
+  /** True if a span of the problem names the message or an identifier of this request. */
+  readonly isOwn: boolean;
+  /** The number of failed spans in the problem. A bad message is in more failed deliveries than the others. */
+  readonly failures: number;
 }
 
 /** The most severe problem of a trace. Only `failed` means that the request as a whole failed. */

@@ -2,6 +2,8 @@
 import { countText } from '../../base/wording/count';
 import { oneLine, singleSpaced } from '../../base/wording/text';
 import { formatDuration } from '../../base/wording/duration';
+import { shiftedTimesText } from '../clocks/shifted-times';
+import { sharedBatchText } from '../queues/batch-text';
 import { OMITTED_TEXTS } from '../shared-trace';
 import type { SharedExplanation } from '../shared-trace';
 import type { SourceLocation } from '../source-location';
@@ -100,11 +102,11 @@ function factsOf(explanation: Explanation): string[] {
   if (together !== undefined) return together.facts.length === 0 ? [TOGETHER_SUBJECT] : [together.facts.join(' ')];
   const facts = [`Trace ${summary.trace}`, ...titleFacts(explanation), ...startFacts(summary)].join(' · ');
   const callers = callersOf(explanation).map((span) => qualifiedName(namesOf(explanation.spans, span)));
-  const missing = missingText(explanation);
+  const remarks = [missingText(explanation), sharedBatchText(explanation), shiftedTimesText(explanation)];
   return [
     facts,
     ...(callers.length === 0 ? [] : [`Inside ${callers.join(' › ')}`]),
-    ...(missing === undefined ? [] : [missing]),
+    ...remarks.filter((remark) => remark !== undefined),
     ...(explanation.omitsTexts === true ? [OMITTED_TEXTS] : []),
   ];
 }
