@@ -16,7 +16,7 @@ function bundledFiles() {
   if (!existsSync(media)) return [];
   return readdirSync(media, { recursive: true })
     .map((name) => String(name).replaceAll('\\', '/'))
-    .filter((name) => /\.(yaml|log|md)$/.test(name) && !/^(?:puzzles|starters)\//.test(name))
+    .filter((name) => /\.(yaml|log|jsonl|md)$/.test(name) && !/^(?:puzzles|starters)\//.test(name))
     .sort()
     .map((name) => ({ path: `media/${name}`, text: readFileSync(join(media, name), 'utf8') }));
 }

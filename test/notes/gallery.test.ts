@@ -53,18 +53,19 @@ it('lists scenarios and notes with their metadata', () => {
   });
 });
 
-it('lists logs and ignores other files', () => {
+it('lists logs and spans, and ignores other files', () => {
   const others = ['media/walkthrough/first.md', 'media/scenarios/readme.txt', 'media/traces/shiviz/README.md'].map(
     (path) => ({ path, text: '# x' }),
   );
   const log = { path: 'media/traces/shiviz/some.log', text: 'a {"a":1}\nx\n' };
-  expect(buildGallery([...others, log])).toEqual({
+  const spans = { path: 'media/traces/spans/some.otlp.jsonl', text: '{}\n' };
+  expect(buildGallery([...others, log, spans])).toEqual({
     scenarios: [],
     notes: [],
     glossary: [],
     topics: [],
     passages: { ofScenarios: [], ofSections: [] },
-    logs: [{ path: log.path }],
+    logs: [{ path: log.path }, { path: spans.path }],
   });
 });
 

@@ -29,7 +29,7 @@ export interface Gallery {
   readonly glossary: readonly Term[];
   readonly topics: readonly Topic[];
   readonly passages: Passages;
-  /** Sample logs of other systems. */
+  /** Sample logs and spans of other systems. */
   readonly logs: readonly GalleryFile[];
 }
 
@@ -68,7 +68,7 @@ export interface GalleryNote extends GalleryFile {
 }
 
 const SCENARIO = /^media\/scenarios\/([^/]+)\/(?:.*\/)?([^/]+)\.scenario\.yaml$/;
-const LOG = /^media\/traces\/.+\.log$/;
+const LOG = /^media\/traces\/.+\.(?:log|otlp\.jsonl)$/;
 const TOPICS = /^media\/topics\/[^/]+\.yaml$/;
 const NOTE = /^media\/notes\/([^/]+\/[^/]+)\.md$/;
 /** Path of the glossary, relative to the project root. */
