@@ -9,6 +9,8 @@ export interface ListedFile {
   readonly isOnPath?: true;
   /** The chapter that lists a scenario. A path may list a scenario of another chapter. */
   readonly listedIn?: string;
+  /** The section of the chapter notes to show with it. */
+  readonly see?: string;
 }
 
 export interface WorkspaceRow extends ListedFile {

@@ -14,6 +14,8 @@ export interface SearchChoices<T> {
   /** The items for an empty query. */
   readonly all: readonly T[];
   search(query: string): readonly T[];
+  /** Resolves when `search` has further results, which the first list need not wait for. */
+  readonly extended?: Promise<void> | undefined;
 }
 
 /**
@@ -50,7 +52,7 @@ export function showSearchPick<T extends QuickPickItem, V>(
     });
     pick.busy = true;
     pick.show();
-    choices.then(({ all, search }) => {
+    choices.then(({ all, search, extended }) => {
       if (isHidden) return;
       const list = (): void => {
         listed = pick.value.trim() === '' ? all : search(pick.value);
@@ -60,6 +62,7 @@ export function showSearchPick<T extends QuickPickItem, V>(
       pick.busy = false;
       list();
       if (earlyQuery === pick.value) accept(firstResult());
+      extended?.then(() => (isHidden || pick.value.trim() === '' ? undefined : list()), reject);
     }, reject);
   });
 }

@@ -2,22 +2,20 @@
  * “Search Notes…”: searches the user's notes, the chapter notes and the glossary while typing. A user's note opens in
  * the diagram at its event; other results open at their section.
  */
-import { workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
-import { memoizeLoad } from '../../../base/structures/memoize';
 import { lookUpFigures, missingTexts } from '../../../notes/book/look-up';
 import type { BookMatch } from '../../../notes/book/look-up';
 import type { Gallery } from '../../../notes/course/gallery';
-import { searchableSections, searchableNote, searchableTerms } from '../../../notes/search/note-sections';
+import { searchableNote } from '../../../notes/search/note-sections';
 import type { NoteSection } from '../../../notes/search/note-sections';
 import { createNoteSearch, sectionOfFigure } from '../../../notes/search/notes';
 import type { NoteHit } from '../../../notes/search/notes';
 import { runName } from '../../../notes/user/run-name';
-import { uriOf } from '../../gallery';
 import type { Host } from '../../host';
 import { openNoteAt } from '../../open';
 import { createSearchPick, separator } from '../../search-pick';
 import { bookEdition } from '../../settings';
+import { loadBundledSearch } from './bundled-search';
 import type { OwnNote } from './own-notes';
 
 type Choice = QuickPickItem & { readonly see?: string; readonly note?: OwnNote };
@@ -25,15 +23,11 @@ type Choice = QuickPickItem & { readonly see?: string; readonly note?: OwnNote }
 /** Maximum number of user notes listed for an empty query, so that the chapters remain visible. */
 const MAX_INITIAL_NOTES = 10;
 
-const bundledSearchOf = memoizeLoad(async (host: Host) =>
-  createNoteSearch(await sectionsOf(host), await host.gallery()),
-);
-
 /** Shows the quick pick, prefilled with `query`. Resolves once it is shown and populated. */
 export async function promptSearchNotes(host: Host, query = ''): Promise<void> {
   const view = host.views.active();
   const gallery = await host.gallery();
-  const searchBundled = await bundledSearchOf(host);
+  const searchBundled = await loadBundledSearch(host);
   let searchOwn = (_query: string): NoteHit[] => [];
   let own: readonly { readonly section: NoteSection; readonly note: OwnNote }[] = [];
   const pick = createSearchPick<Choice>('Words in your notes, the chapter notes and the glossary');
@@ -113,12 +107,4 @@ function figureChoices(gallery: Gallery, figures: readonly BookMatch[]): Choice[
     return [{ ...choice({ title, of: note.title }, `${figure.label} · ${figure.scenarios[0]!.title}`), see }];
   });
   return [...sections, ...missingTexts(figures).map((label) => ({ label, alwaysShow: true }))];
-}
-
-async function sectionsOf(host: Host): Promise<readonly NoteSection[]> {
-  const { notes, glossary } = await host.gallery();
-  const pages = notes.map(async (note) =>
-    searchableSections(note.page, new TextDecoder().decode(await workspace.fs.readFile(uriOf(note)))),
-  );
-  return [...(await Promise.all(pages)).flat(), ...searchableTerms(glossary)];
 }

@@ -1,4 +1,4 @@
-/** “Open Scenario…”: lists the scenarios and traces of the workspace and the bundled scenarios, and searches them. */
+/** “Open Scenario…”: lists the scenarios and traces of the workspace and the bundled scenarios, and searches them and the chapter notes. */
 import { workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
 import { baseName } from '../../../base/files/relative-path';
@@ -14,8 +14,10 @@ import { separator, showSearchPick } from '../../search-pick';
 import type { SearchChoices } from '../../search-pick';
 import { bookEdition } from '../../settings';
 import { titleOf, workspaceFiles } from '../../workspace-view';
+import type { SectionMerger } from './section-choices';
 
-type ListedKinds = 'scenarios' | 'scenarios and traces';
+/** `everything` adds the sections of the chapter notes. */
+type ListedKinds = 'scenarios' | 'scenarios and traces' | 'everything';
 type Choice = QuickPickItem & { readonly file?: ListedFile; readonly starter?: Starter };
 
 /** Bundled scenarios that are listed before all others. */
@@ -61,7 +63,12 @@ async function loadChoices(
   const starters = kinds === 'scenarios' ? [] : (await import('./starter-choices')).STARTER_ENTRIES;
   const search = createScenarioSearch<Choice>(gallery, [...own, ...starters], bookEdition());
   const open = openDiagrams.map((choice) => ({ ...choice, alwaysShow: true }));
+  let withSections: SectionMerger | undefined;
+  const loadSections = async (): Promise<void> => {
+    withSections = await (await import('./section-choices')).loadSectionMerger(host);
+  };
   return {
+    extended: kinds === 'everything' ? loadSections() : undefined,
     all: [
       ...(open.length > 0 ? [separator('Open diagrams'), ...open] : []),
       ...groups.flatMap(groupChoices),
@@ -75,7 +82,10 @@ async function loadChoices(
         'label' in item ? item : { ...bundledChoice(item), detail: bookLabelOf(inBook, item) },
       );
       const rows = [...open.filter(({ label }) => label.toLowerCase().includes(query.trim().toLowerCase())), ...found];
-      return [...rows, ...noScenarioTexts(query, inBook, rows.length).map((label) => ({ label, alwaysShow: true }))];
+      const missing = noScenarioTexts(query, inBook, rows.length).map((label) => ({ label, alwaysShow: true }));
+      // A figure or a chapter has a definite list.
+      if (withSections === undefined || inBook.length > 0) return [...rows, ...missing];
+      return [...missing, ...withSections(query, rows)];
     },
   };
 }
