@@ -2,10 +2,12 @@
 
 import type { SequenceDiagram } from '../diagram/content/sequence/rows';
 import type { SequenceSigns } from '../diagram/content/sequence/signs';
+import type { IncidentChoice } from '../diagram/content/sequence/spans/incident-part';
 import type { Pair } from '../base/pair';
 import type { ClockMode } from '../trace/clocks/labels';
 import type { Fold } from '../diagram/structure/folds';
 import type { LaneOwners } from '../diagram/structure/shared-lanes';
+import type { Incident } from '../trace/incident/incident';
 import type { SavedFolds } from '../trace/span-report/tree-folds';
 import type { EventBits } from './event-bits';
 
@@ -58,6 +60,8 @@ export interface PictureScene {
   readonly tree?: { readonly folds: SavedFolds | undefined };
   /** The span to which the view is narrowed. */
   readonly focusSpan?: number | undefined;
+  /** The finding that the sequence diagram of a span trace marks, and its opened folds. */
+  readonly incidentChoice?: IncidentChoice | undefined;
   /** Set if a comparison shows two stories. An image then has these scenes instead. */
   readonly stories?: Pair<PictureScene>;
   /** The folded ranges, each with the event that represents it. */
@@ -92,6 +96,8 @@ export interface SequenceRequest extends Pick<
   readonly events: Int32Array;
   /** True if `events` belong to the story. */
   readonly story: boolean;
+  /** What the diagram of a span trace shows. */
+  readonly incident?: Incident | undefined;
   readonly viewPx: number;
   readonly clocks?: ClockMode;
   /** The first event that an open question hides. */
