@@ -24,6 +24,8 @@ import type { Lanes } from '../../spans/lanes';
 import { START_PRECISION_NS, linkSpans } from '../../spans/link-spans';
 import type { LinkOptions } from '../../spans/link-spans';
 import { messagesOf } from './messages';
+import type { Messages } from './messages';
+import type { Explanation } from '../../trace/span-report/explanation';
 import { radixSortRows } from '../../base/structures/radix-sort';
 import type { Log, Process, Span, SpanIds } from '../../spans/span';
 
@@ -137,11 +139,10 @@ export function* mapSpans(
     const { explanation, detail } = yield* explainSpans(linked, events);
     const comparison = yield* compareWithTypical(explanation, explain.others);
     const others = explain.others.map(otherTraceOf);
-    const formerLanes = Array.from(messages.formerLanes, ([id, lane]) => ({ id, lane }));
     setOriginFacts(builder.trace, {
       kind: 'spans',
       explained: {
-        explanation: { ...explanation, comparison, holes, keys, ...(formerLanes.length > 0 && { formerLanes }) },
+        explanation: { ...explanation, comparison, holes, keys, ...formerLanesOf(messages) },
         detail,
         others,
         overlaps: {
@@ -154,6 +155,10 @@ export function* mapSpans(
     });
   }
   return notes;
+}
+
+function formerLanesOf({ formerLanes }: Messages): Pick<Explanation, 'formerLanes'> {
+  return formerLanes.size === 0 ? {} : { formerLanes: Array.from(formerLanes, ([id, lane]) => ({ id, lane })) };
 }
 
 function otherTraceOf({ summary, spans, logs = [] }: ListedTrace): OtherTrace {

@@ -17,6 +17,7 @@ import { findHighlight } from '../../scenario/run/highlight';
 import { partName, relationTo } from '../../trace/file-parts';
 import { splitPart } from './part-heading';
 import { spanSuffix } from './span-heading';
+import { currentLaneId } from '../../trace/span-report/explained';
 import { findNoted } from './span-location';
 
 export interface PinWarning {
@@ -46,19 +47,20 @@ export function pinNote(note: NoteToPin, trace: Trace): PinnedNote {
   const { at, until, lane, see, text, author, date } = note;
   const event = at === undefined ? -1 : findNoted(trace, at, note.atSpan);
   const last = event < 0 || until === undefined ? -1 : findNoted(trace, until, note.untilSpan);
+  const shownLane = lane && currentLaneId(trace, lane);
   const highlight = note.highlight && findHighlight(note.highlight, trace, event, Math.max(event, last));
   const blocks = text === undefined ? undefined : markdownBlocks(text, highlight?.phrase);
   return {
     event,
     ...(last > event ? { until: last } : {}),
-    ...(lane === undefined ? {} : { lane }),
+    ...(shownLane === undefined ? {} : { lane: shownLane }),
     ...(text === undefined || text === '' ? {} : { text }),
     ...(blocks === undefined ? {} : { blocks }),
     ...(highlight && { highlight }),
     ...(see === undefined || see === '' ? {} : { see }),
     ...(author === undefined ? {} : { author }),
     ...(date === undefined ? {} : { date }),
-    ...formerLocation(at, event, lane, trace),
+    ...formerLocation(at, event, shownLane, trace),
     ...pinOf({ at, until, lane }),
   };
 }

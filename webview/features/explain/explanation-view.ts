@@ -3,6 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Explanation, TimeComparison } from '../../../src/trace/span-report/explanation';
 import { opensOnFinding } from '../../../src/trace/span-report/selection';
+import { sharedBatchText } from '../../../src/trace/queues/batch-text';
 import { missingText } from '../../../src/trace/span-report/text';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
@@ -41,14 +42,14 @@ export function createExplanationView(store: Store, transport: Transport, onChan
       if (explanation.together !== undefined) return togetherSection(explanation.together, transport);
       const span = explanation.focus && explanation.root;
       const comparison = chosen?.run === run.number && span === undefined ? chosen.comparison : explanation.comparison;
-      const missing = missingText(explanation);
+      const missing = [missingText(explanation), sharedBatchText(explanation)].filter(Boolean).join(' ');
       limits.resetFor(`${explanation.summary.trace} ${span}`);
       const source = store.spanSelection?.finding === undefined ? undefined : selectedSpan(run, explanation)?.source;
       const findings = findingsSection(explanation, store, transport, limits, source && sourceLink(source, openSource));
       const lines = overlapLines(run, explanation);
       const time = timeSections(explanation, store, limits);
       return html`<div class="explanation-view">
-        ${missing === undefined ? nothing : html`<p class="quiet missing">${missing}</p>`}
+        ${missing === '' ? nothing : html`<p class="quiet missing">${missing}</p>`}
         ${opensOnFinding(explanation) ? [findings, lines, time] : [lines, time, findings]}
         ${comparison === undefined ? nothing : comparisonSection(explanation, comparison, store)}
         <p class="actions">
