@@ -36,6 +36,7 @@ export function createState(
     nowUs: 0,
     over: undefined,
     locatedEvents: undefined,
+    applied: undefined,
     warnings: [],
     nodes: [],
     indexById: new Map(ids.map((id, index) => [id, index])),

@@ -19,7 +19,7 @@ import { freezePlain } from '../base/plain';
 import { RANK_RESUMED, refOf, TIMER, packEntry } from './queue';
 import { recordDelivery, recordLoss } from './sending';
 import type { WorldSpec } from './api/spec';
-import { emitCaused, emitNote, indexOf, isPaused, LimitReached, ModelError, release } from './state';
+import { emitCaused, emitNote, indexOf, isPaused, LimitReached, ModelError, recordApplied, release } from './state';
 import type { NodeState, Triggers, WorldState } from './state';
 import { triggeringEvent, isPrevented, NodeCrashed, matchNewEvents, runAtomically } from './triggers';
 
@@ -77,7 +77,7 @@ export function invokeOperation(world: WorldState, entry: number, arrivedUs: num
   const decision = decide(item, node.lastRead);
   if (decision.do === 'wait' || node.deferred.length > 0)
     return void node.deferred.push({ entry, arrivedUs: world.nowUs });
-  if (decision.do === 'skip') return;
+  if (decision.do === 'skip') return recordApplied(world, 'workload', at, -1);
   if (decision.do === 'refuse') {
     trackItem(world, node, entry);
     return noteNotInvoked(world, node, entry, decision.reason);
@@ -89,6 +89,7 @@ export function invokeOperation(world: WorldState, entry: number, arrivedUs: num
   const args = load === undefined ? decision.args : drawArguments(world, at, load, world.operations.length + 1);
   const isFirst = load === undefined || load.begun === 1;
   trackItem(world, node, entry);
+  recordApplied(world, 'workload', at, world.log.length);
   handleInvoke(world, node, item.op, args, isFirst ? triggeringEvent(world.triggers, at) : -1);
 }
 

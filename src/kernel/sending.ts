@@ -9,7 +9,7 @@ import type { DeliveryPlan } from './network';
 import { DELIVER, filterQueue, kindOf, LOSE_CUT, LOSE_DROPPED, LOSE_FULL, RANK_ORDINARY, refOf } from './queue';
 import { RETRANSMIT_US } from './api/spec';
 import type { MessageRule } from './api/spec';
-import { checkStep, DELIVERED, emitCaused, indexOf, isPaused, schedule } from './state';
+import { checkStep, DELIVERED, emitCaused, indexOf, isPaused, recordApplied, schedule } from './state';
 import type { NodeState, WorldState } from './state';
 
 /**
@@ -53,7 +53,7 @@ function scheduleWithFaults(world: WorldState, sent: number, receiver: number, s
   const factor = Math.max(world.nodes[from]!.slowFactor, world.nodes[receiver]!.slowFactor);
   const latencyUs = Math.round(plan.latencyUs * factor);
   const departsUs = now + plan.queuedUs;
-  const effects = world.rules.length === 0 ? NO_EFFECTS : applyRules(world, from, receiver, world.log.typeOf(sent));
+  const effects = world.rules.length === 0 ? NO_EFFECTS : applyRules(world, from, receiver, sent);
   const { ordered, retransmitUs = RETRANSMIT_US } = world.network.properties[slot]!;
   const lost = effects.lost || (ordered === true ? plan.losses === Infinity : plan.lost);
   const cut = isPartitioned(world.network, from, receiver);
@@ -106,6 +106,8 @@ export function resendMessage(world: WorldState, lost: number): void {
   const factor = Math.max(sender.slowFactor, receiver.slowFactor);
   const latencyUs = Math.round(copyLatencyUs(network, slot, log.num[lost]!, -attempt) * factor);
   const rules = world.rules.filter((rule) => rule.nth === undefined && ruleMatches(rule, sender.id, receiver.id, type));
+  for (const rule of rules)
+    if (rule.kind !== 'duplicate') recordApplied(world, 'faults', world.spec.faults.indexOf(rule), copy);
   const delayUs = rules.reduce((sum, rule) => sum + (rule.kind === 'delay' ? rule.byUs : 0), 0);
   if (rules.some(({ kind }) => kind === 'lose'))
     schedule(world, RANK_ORDINARY, nowUs + Math.floor(latencyUs / 2), LOSE_DROPPED, copy);
@@ -179,7 +181,8 @@ interface RuleEffects {
 }
 const NO_EFFECTS: RuleEffects = { lost: false, isResent: false, delayUs: 0, copies: [] };
 
-function applyRules(world: WorldState, from: number, to: number, type: string): RuleEffects {
+function applyRules(world: WorldState, from: number, to: number, sent: number): RuleEffects {
+  const type = world.log.typeOf(sent);
   let lost = false;
   let isResent = false;
   let delayUs = 0;
@@ -189,6 +192,7 @@ function applyRules(world: WorldState, from: number, to: number, type: string): 
     if (!ruleMatches(fault, world.nodes[from]!.id, world.nodes[to]!.id, type)) continue;
     const nth = ++world.matches[i]!;
     if (fault.nth !== undefined && fault.nth !== nth) continue;
+    recordApplied(world, 'faults', world.spec.faults.indexOf(fault), sent);
     if (fault.kind === 'lose') {
       lost = true;
       isResent ||= fault.resend === true;

@@ -45,6 +45,7 @@ import type { ProtocolAction, ProtocolStatus } from './protocol-status';
 import type { SpanDetail } from '../trace/span-report/explained';
 import type { TimeComparison } from '../trace/span-report/explanation';
 import type { RecordedLocation } from '../trace/source-location';
+import type { SourceState } from './source-state';
 import type { SeedsRequest, SeedsState } from './seeds';
 import type { TableRequest, TableState } from './table';
 import type { NamedNote } from './named-note';
@@ -550,6 +551,8 @@ export type HostMessage =
   | { readonly type: 'hideFuture' }
   /** The reader follows another chapter now, so the next scenario may differ. */
   | { readonly type: 'nextChanged' }
+  /** The text of the file was shown, focused or hidden, or its cursor has moved to other events. */
+  | { readonly type: 'source'; readonly state: SourceState }
   /** The tab of a retained page was hidden or shown. */
   | { readonly type: 'visibility'; readonly isVisible: boolean }
   /** Whether *Enlarge* has hidden parts of the window, and the size that the editor reached. */

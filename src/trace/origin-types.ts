@@ -2,6 +2,7 @@
  * Where a trace comes from, with the facts that only such a trace has. The facts refer to other traces, so these types
  * and `Trace` are mutually recursive. This file must therefore contain no code: the check for import cycles omits it.
  */
+import type { AppliedEntry } from '../kernel/state';
 import type { AuthoredLine } from './authored';
 import type { DiagramOrigin } from './authored-diagram';
 import type { ClusterLogs } from './cluster/report';
@@ -16,6 +17,8 @@ export type Origin = SimulationOrigin | StoryOrigin | ExampleOrigin | SpansOrigi
 /** One run of the simulator, also after it was saved. */
 interface SimulationOrigin {
   readonly kind: 'simulation';
+  /** The kernel's record of the events that each workload item and each fault has started. A saved trace has none. */
+  readonly appliedEntries?: (() => AppliedEntry | undefined) | undefined;
 }
 
 /** A Mermaid or PlantUML diagram. */

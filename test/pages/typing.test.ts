@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { sharedBrowser } from '../browser';
 import { bundledFiles, idOf } from '../bundled';
 import { lessonWindow } from '../host/lesson-window';
+import { showSource } from '../host/source-window';
 import { Uri } from '../host/walk/fake/values';
 import { FOLDER } from '../host/walk/fake/window';
 import { axeViolations } from './axe';
@@ -26,7 +27,15 @@ async function openBesideText() {
   await setFocus(false);
   const setFaults = (faults: string) =>
     inHost(() => window.documents.edit(window.documents.find(uri)!, SCENARIO.replace(PAUSE, faults)));
-  return { page, setFocus, setFaults, stage: async () => (await page.locator('.stage').boundingBox())! };
+  return {
+    page,
+    window,
+    uri,
+    inHost,
+    setFocus,
+    setFaults,
+    stage: async () => (await page.locator('.stage').boundingBox())!,
+  };
 }
 
 test('the line about an edit has one height, and stays after an edit that changes nothing', async () => {
@@ -64,4 +73,27 @@ test('after an edit, the diagram has the room until the reader steps', async () 
   await page.locator('.diagram .view').press('ArrowRight');
   await page.locator('.lesson').waitFor();
   expect(await unfold.count()).toBe(0);
+});
+
+test('beside its text, the diagram keeps its room, highlights the cursor’s line and shows the result of an edit', async () => {
+  const { page, window, uri, inHost, setFaults, stage } = await openBesideText();
+  const before = await stage();
+  const source = await showSource(window, uri);
+  await inHost(() => {});
+  await page.locator('.split.beside-source').waitFor();
+  expect((await stage()).height).toBeGreaterThan(Math.max(380, before.height));
+  const picture = page.locator('.diagram [data-highlighted]');
+  const ofStep = (await picture.getAttribute('data-highlighted'))!;
+  const step = await page.getByRole('slider').first().getAttribute('aria-valuetext');
+
+  await inHost(() => source.moveCursorTo('- pause'));
+  await expect.poll(() => picture.getAttribute('data-highlighted')).not.toBe(ofStep);
+  expect(await page.getByRole('slider').first().getAttribute('aria-valuetext')).toBe(step);
+  await inHost(() => source.moveCursorTo('model:'));
+  await expect.poll(() => picture.getAttribute('data-highlighted')).toBe(ofStep);
+
+  await setFaults(PAUSE.replace('16s', '13s'));
+  await page.locator('.lesson[data-screen="ending"]').waitFor({ state: 'attached' });
+  expect(await page.locator('.sentence-bar').isVisible()).toBe(true);
+  expect(source.editor.revealed).toEqual([]);
 });

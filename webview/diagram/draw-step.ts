@@ -24,6 +24,7 @@ import { currentHighlight } from '../store/steps/stops';
 import { emit } from '../ui/emit';
 import type { StepHighlight } from '../../src/trace/highlight';
 import { KIND } from '../../src/trace/trace';
+import { eventsAtCursor } from '../store/steps/source-cursor';
 import { isFirstStep } from '../store/steps/step-position';
 import type { Skew } from '../store/causality/skew';
 import type { Run, Store } from '../store/store';
@@ -157,8 +158,12 @@ export function createStepDrawing({
   }
 }
 
-/** Nothing is dimmed at the first step, so that the whole run is readable before the user starts stepping. */
+/**
+ * Nothing is dimmed at the first step, so that the whole run is readable before the user starts stepping. Neither is
+ * anything dimmed while the cursor in the text highlights its events, which can be later ones.
+ */
 function dimsFuture(store: Store, run: Run, motion: StepInMotion | undefined): boolean {
+  if (eventsAtCursor(store) !== undefined) return false;
   return !isFirstStep(store) && !isFutureHidden(run.seenBy) && motion?.past === undefined;
 }
 

@@ -124,7 +124,8 @@ export function createSplit(
     const [narrow, sideShare] = [isBelow(), givenShare()];
     const isTabClosed = narrow && !tabOpen && !hasColumn(store.run);
     const isFolded = editFold.isFolded && narrow && sideOpen && !isTabClosed;
-    const key = `${sideOpen} ${sideShare} ${narrow} ${isTabClosed} ${isFolded} ${fitsTexts()}`;
+    const isBesideSource = store.source.is !== 'hidden' && fitsTexts();
+    const key = `${sideOpen} ${sideShare} ${narrow} ${isTabClosed} ${isFolded} ${fitsTexts()} ${isBesideSource}`;
     // This runs at every step, and redundant writes would trigger a style recalculation.
     if (key === renderedKey) return;
     renderedKey = key;
@@ -135,6 +136,7 @@ export function createSplit(
     element.classList.toggle('narrow', narrow);
     element.classList.toggle('tab-closed', isTabClosed);
     element.classList.toggle('fits-texts', fitsTexts());
+    element.classList.toggle('beside-source', isBesideSource);
     sash.setAttribute('aria-orientation', narrow ? 'horizontal' : 'vertical');
     sash.setAttribute('aria-valuenow', String(Math.round(sideShare * 100)));
     element.style.setProperty('--side-share', String(sideShare));

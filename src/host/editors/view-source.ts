@@ -5,6 +5,7 @@ import type { ProtocolAction } from '../../rpc/protocol-status';
 import type { Changes } from '../scenario/changes/changes';
 import type { Seeds } from '../scenario/commands/seeds';
 import type { Tables } from '../scenario/commands/tables';
+import type { OpenScenario } from '../scenario/open/open-scenario';
 import type { Feed, LiveRun } from '../view/feed';
 import type { View } from '../view/views';
 
@@ -15,6 +16,8 @@ export interface ViewSource {
   perspective(run: LiveRun, node: string): Promise<PerspectiveTable>;
   /** Goes to an item of `feed.problems`. */
   showProblem(index: number): Promise<void>;
+  /** Scenarios only: the parsed text of the file. */
+  readonly scenario?: OpenScenario;
   /** Scenarios only: edits from the diagram. */
   readonly changes?: Changes;
   /** Scenarios only: runs with many seeds. */

@@ -1,4 +1,4 @@
-/** Positions and titles of the code lenses that show the last result of each expectation. */
+/** The results of a file's expectations: their positions, and their texts for a code lens or an inlay hint. */
 import { expectationText } from '../run/expect';
 import type { Expectation } from '../scenario';
 import { valueAt } from '../parse/yaml-tree';
@@ -76,18 +76,14 @@ function ruleOf(expectation: Expectation): string {
   }
 }
 
-/**
- * Returns the lens title for one expectation, such as `✓ as expected`. A result for an older text is marked as such.
- */
-export function outcomeTitle({ ok, undecided, text, failsIn }: Outcome, isCurrent: boolean): string {
+/** Returns the result of one expectation, such as `✓ as expected`. */
+export function outcomeTitle({ ok, undecided, text, failsIn }: Outcome): string {
   if (failsIn !== undefined) return `✗ not met in ${failsIn}`;
   // The details of a check follow the expectation in parentheses.
   const detail =
     /^(?:linearizable: \S+|notLinearizable: \S+|session: \S+|notSession: \S+|isolation: \S+|notIsolation: \S+|holds: \S+|violated: \S+|atEnd: .* \}) \((.*)\)$/s.exec(
       text,
     )?.[1];
-  const title = undecided
-    ? '? not checked: this needs many runs'
-    : `${ok ? '✓ as expected' : '✗ not as expected'}${detail === undefined ? '' : `: ${detail}`}`;
-  return isCurrent ? title : `${title} (before the last edit)`;
+  if (undecided) return '? not checked: this needs many runs';
+  return `${ok ? '✓ as expected' : '✗ not as expected'}${detail === undefined ? '' : `: ${detail}`}`;
 }

@@ -210,7 +210,7 @@ describe('a replay that passes', { tags: 'slow' }, () => {
 describe('the scenario beside the code', { tags: 'slow' }, () => {
   test('has no “as expected” about a rule that the search has broken', async () => {
     const { open, edit } = await openProtocol(UNSAFE_CODE);
-    const titles = () => outcomesOf(open.run!, undefined, open.brokenRule).map((each) => outcomeTitle(each, true));
+    const titles = () => outcomesOf(open.run!, undefined, open.brokenRule).map(outcomeTitle);
     expect([open.run!.verdicts[0]!.ok, titles()]).toEqual([true, ['✗ not met in the failing run']]);
     await edit(CODE, EXAMPLE.code);
     expect(titles()).toEqual(['✓ as expected']);
@@ -219,7 +219,7 @@ describe('the scenario beside the code', { tags: 'slow' }, () => {
   test('has no “as expected” about a rule that a what-if breaks', async () => {
     const own = (await openProtocol(UNSAFE_CODE)).open.run!;
     const whatIf = await openProtocol(UNSAFE_CODE, `${EXAMPLE.scenario}faults: [{ lose: { type: append } }]\n`);
-    expect(outcomeTitle(outcomesOf(own, whatIf.open.run, undefined)[0]!, true)).toBe('✗ not met in the what-if');
+    expect(outcomeTitle(outcomesOf(own, whatIf.open.run, undefined)[0]!)).toBe('✗ not met in the what-if');
   });
 
   test('gets no all-clear if the code exports its rules under another name', async () => {

@@ -172,13 +172,11 @@ describe('quick fixes', () => {
   });
 });
 
-describe('expectation code lenses', () => {
-  test('appear at each expectation and mark stale results', () => {
+describe('the results of expectations', () => {
+  test('appear at each expectation, with the detail of its check', () => {
     const text = 'model: x\nexpect:\n  - holds: a\n  - violated: b\n';
     expect(expectationOffsets(analyzeText(text, [])).map((at) => text.slice(at, at + 5))).toEqual(['holds', 'viola']);
-    expect(outcomeTitle({ ok: true, text: 'holds: a' }, true)).toBe('✓ as expected');
-    expect(outcomeTitle({ ok: false, text: 'linearizable: lock (no)' }, false)).toBe(
-      '✗ not as expected: no (before the last edit)',
-    );
+    expect(outcomeTitle({ ok: true, text: 'holds: a' })).toBe('✓ as expected');
+    expect(outcomeTitle({ ok: false, text: 'linearizable: lock (no)' })).toBe('✗ not as expected: no');
   });
 });

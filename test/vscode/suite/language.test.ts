@@ -172,7 +172,7 @@ test('links to notes and other scenarios', async () => {
   );
 });
 
-test('shows code lenses for commands, and for the result of each expectation', async () => {
+test('shows code lenses for commands, and an inlay hint for the result of each line', async () => {
   const document = await openWithLanguageFeatures('lensed.scenario.yaml', TEXT);
   const lenses = async (): Promise<readonly (readonly [number, string | undefined])[]> =>
     (await request<vscode.CodeLens[]>('executeCodeLensProvider', document, 20)).map(({ range, command }) => [
@@ -186,7 +186,19 @@ test('shows code lenses for commands, and for the result of each expectation', a
   ];
   assertEqual(await lenses(), top, 'before a run');
   await (await extensionApi()).runOf(document.uri);
-  assertEqual(await lenses(), [...top, [13, '✓ as expected'], [14, '✗ not as expected']], 'after it');
+  assertEqual(await lenses(), top, 'after it');
+  const whole = new vscode.Range(0, 0, document.lineCount, 0);
+  const hints = await request<vscode.InlayHint[]>('executeInlayHintProvider', document, whole);
+  assertEqual(
+    hints.map(({ position, label: text }) => [position.line, text]),
+    [
+      [8, 'returns “charged” at 140 ms'],
+      [10, 'loses Reply at 35 ms'],
+      [13, '✓ as expected'],
+      [14, '✗ not as expected'],
+    ],
+    'the hints',
+  );
 });
 
 test('offers Find a Failure above an expected violation that does not occur', async () => {

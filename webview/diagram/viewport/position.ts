@@ -10,6 +10,7 @@ import { laneX } from '../../../src/diagram/layout/lanes';
 import { eventOfRow, isHidden, rowCount, rowsBefore } from '../../../src/diagram/structure/rows';
 import { isTimed } from '../../store/run/event-labels';
 import { isAtEnding } from '../../store/steps/lesson';
+import { revealedEvents } from '../../store/steps/source-cursor';
 import type { Run, Store } from '../../store/store';
 import type { ViewState } from '../../store/view/view-state';
 import type { Camera } from './camera';
@@ -73,6 +74,7 @@ export function createViewportPosition({
   let shownStep = -1;
   /** An ending shares its event with the last step. */
   let showsEnding = false;
+  let shownCursor = store.source.cursor;
   /** True from the scroll to a result until the next draw. */
   let awaitsLabel = false;
   /** Scroll position to restore after a reload. */
@@ -89,6 +91,7 @@ export function createViewportPosition({
       if (state.run === undefined || state.axis === undefined || !layout(state.run, state.axis)) return false;
       restore();
       if (shownStep !== store.step || showsEnding !== isAtEnding(store)) follow();
+      if (shownCursor !== store.source.cursor) followCursor(state.run, state.axis);
       return true;
     },
     keepInView,
@@ -148,6 +151,8 @@ export function createViewportPosition({
     laneSizer.fit(state.axis);
     camera.moveTo(yOf(state.axis, store.step) - stepOffset);
     shownStep = store.step;
+    // An edit can move the result, although the view stays at the ending.
+    if (store.source.is === 'focused') showsEnding = false;
   }
 
   function effectiveView(): ViewState {
@@ -268,6 +273,20 @@ export function createViewportPosition({
     }
     showLane(run.columns.node[ring ?? store.step]!);
     awaitsLabel = ring !== undefined;
+  }
+
+  /** Scrolls as little as possible to show the events of the cursor's line. The first of them has priority. */
+  function followCursor({ columns }: Run, axis: ViewAxis): void {
+    shownCursor = store.source.cursor;
+    const events = revealedEvents(store);
+    if (events === undefined) return;
+    const [first, last] = [events[0]!, events.at(-1)!];
+    const send = columns.partner[first]!;
+    const start = send >= 0 && send < first && !isHidden(axis.rows, send) ? send : first;
+    const [top, bottom] = [yOf(axis, start) - CAUSE_MARGIN_PX, yOf(axis, last) + CAUSE_MARGIN_PX];
+    const target = startShowing(top, bottom, camera.target, camera.alongPx);
+    if (target !== camera.target) camera.glideTo(Math.max(0, Math.min(target, camera.totalPx - camera.alongPx)));
+    showLane(columns.node[first]!);
   }
 
   /** Adjusts a scroll position, if the cause and the result fit in the viewport together. */

@@ -61,6 +61,7 @@ export function trackCurrentRun(
   source: ScenarioSource,
   text: ParsedText,
   previous: PreviousRun,
+  needsGhost: () => boolean,
   onChange: (change: FeedChange) => void,
   onEnded: () => void,
 ): CurrentRun {
@@ -112,6 +113,7 @@ export function trackCurrentRun(
     if (parse.steps.length === 0) {
       previous.afterEdit(result);
       await reportOriginal(result, done);
+      if (!needsGhost()) return;
     } else {
       await runOriginal(parse, cancellation);
       if (cancellation.isCancellationRequested) return;

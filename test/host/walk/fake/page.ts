@@ -8,6 +8,7 @@ import type {
   WhatIfState,
 } from '../../../../src/rpc/messages';
 import type { NoteDefaults, NoteOffer, NoteQuery, NoteToWrite, NoteWritten } from '../../../../src/rpc/note-draft';
+import type { SourceState } from '../../../../src/rpc/source-state';
 import type { VariantList, VariantOutcome } from '../../../../src/rpc/variants';
 import type { TogetherNote } from '../../../../src/trace/file-parts';
 import type { PictureScene } from '../../../../src/rpc/picture';
@@ -26,6 +27,7 @@ export class Page {
   length = 0;
   quoted: QuotedPassages | undefined;
   step = 0;
+  source: SourceState | undefined;
   variants: VariantList | undefined;
   togetherNotes: readonly TogetherNote[] | undefined;
   /** The result of the latest request for an outcome. */
@@ -78,6 +80,7 @@ export class Page {
     } else if (message.type === 'complete') this.goTo(this.step);
     else if (message.type === 'goTo') this.goTo(message.event);
     else if (message.type === 'whatIf') [this.whatIf, this.keepTarget] = [message.state.words, message.state.target];
+    else if (message.type === 'source') this.source = message.state;
     else if (message.type === 'writeNote') this.offer = message.offer;
     else if (message.type === 'command' && message.command === 'reportScene') this.reportScene();
     else if (message.type === 'command') this.commands.push(message.command);

@@ -93,6 +93,13 @@ export class Range {
   }
 }
 
+export class InlayHint {
+  constructor(
+    readonly position: Position,
+    readonly label: string,
+  ) {}
+}
+
 export interface Renamed {
   readonly oldUri: Uri;
   readonly newUri: Uri;

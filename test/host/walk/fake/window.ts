@@ -12,7 +12,7 @@ import { createQuickPick } from './search-pick';
 import { Tabs } from './tabs';
 import type { Panel, Tab } from './tabs';
 import { Disposable, EventEmitter, TabInputCustom, TabInputText, Uri, inert, matchesGlob, orInert } from './values';
-import type { RelativePattern, Renamed, WorkspaceEdit } from './values';
+import type { InlayHint, RelativePattern, Renamed, WorkspaceEdit } from './values';
 import { decode, encode, fromStored, toStored } from './encodings';
 import { InputBox } from './input-box';
 
@@ -72,6 +72,10 @@ export class FakeWindow {
   readonly treeVisibility = new EventEmitter<{ visible: boolean }>();
   textEditor: { readonly document: TextDocument; readonly selection: object } | undefined;
   readonly visibleEditors: object[] = [];
+  /** A test fires these after it has changed `textEditor`, its selection or `visibleEditors`. */
+  readonly editorsChanged = new EventEmitter<void>();
+  readonly selectionChanged = new EventEmitter<{ textEditor: object; selections: object[] }>();
+  inlayHints: { provideInlayHints(document: TextDocument, range: object): Promise<InlayHint[]> } | undefined;
   /** Returns the item of a list that the user selects. */
   /** The rows of a list whose button the user presses. */
   declineItems = (_: { label: string }[]): object[] => [];
@@ -251,6 +255,10 @@ export class FakeWindow {
         registerCommand: (name: string, run: () => unknown) => (this.commands.set(name, run), inert),
       },
       languages: orInert({
+        registerInlayHintsProvider: (_: unknown, provider: FakeWindow['inlayHints']) => (
+          (this.inlayHints = provider),
+          inert
+        ),
         createDiagnosticCollection: () =>
           orInert({
             set: ({ path }: Uri) => this.diagnosed.add(path),
@@ -363,6 +371,8 @@ export class FakeWindow {
         return textEditor();
       },
       visibleTextEditors: this.visibleEditors,
+      onDidChangeVisibleTextEditors: this.editorsChanged.event,
+      onDidChangeTextEditorSelection: this.selectionChanged.event,
       showErrorMessage: alert,
       showWarningMessage: (message: string, options?: { modal?: boolean }, ...actions: string[]) =>
         options?.modal === true

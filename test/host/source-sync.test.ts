@@ -1,0 +1,102 @@
+/** The inlay hints of a scenario, and how a text and its diagram follow each other, with the real extension. */
+import { describe, expect, test } from 'vitest';
+import { lessonWindow } from './lesson-window';
+import { showSource } from './source-window';
+import { Range, Uri } from './walk/fake/values';
+import { FOLDER } from './walk/fake/window';
+
+const REQUEST = '- { at: 0ms, client: alice, op: charge }';
+const FAULT = '- lose: { type: Reply, nth: 1 }';
+const SCENARIO = `faultline: 1
+model: request-reply
+params: { timeout: 100ms, retries: 1 }
+nodes: { client: [alice], server: [shop] }
+workload:
+  ${REQUEST}
+faults:
+  ${FAULT} # the first reply
+expect:
+  - holds: charged-at-most-once
+`;
+const STORY = 'sequenceDiagram\n  alice->>shop: Charge\n  %% a comment\n  shop-->>alice: Charged\n';
+
+async function openText(name: string, text: string, viewType?: string) {
+  const { window, settled, page } = await lessonWindow('reply-lost');
+  const uri = Uri.file(`${FOLDER}/${name}`);
+  await settled(window.disk.write(uri, text));
+  if (viewType !== undefined) await settled(window.execute('vscode.openWith', uri, viewType));
+  const source = await settled(showSource(window, uri));
+  const hints = async () =>
+    (await settled(window.inlayHints!.provideInlayHints(source.editor.document, new Range(0, 0, 99, 0)))).map(
+      ({ position, label }) => `${position.line + 1}:${position.character} ${label}`,
+    );
+  return { ...source, settled, page, hints };
+}
+
+describe('the hints', { tags: 'slow' }, () => {
+  test('follow each valid edit without a diagram, and vanish while the file has an error', async () => {
+    const { hints, replace } = await openText('mine.scenario.yaml', SCENARIO);
+    expect(await hints()).toEqual([
+      '6:42 returns “charged” at 140 ms',
+      '8:51 loses Reply at 35 ms',
+      '10:31 ✗ not as expected',
+    ]);
+    replace('nth: 1', 'nth: x');
+    expect(await hints()).toEqual([]);
+    replace('nth: x', 'nth: 2');
+    expect(await hints()).toEqual([
+      '6:42 returns “charged” at 40 ms',
+      '8:51 no effect: it matches no message',
+      '10:31 ✓ as expected',
+    ]);
+  });
+
+  test('use the run of the diagram', async () => {
+    const { hints, page, replace } = await openText('mine.scenario.yaml', SCENARIO, 'faultline.scenario');
+    const { run } = page();
+    expect(await hints()).toHaveLength(3);
+    replace('nth: 1', 'nth: 2');
+    expect(await hints()).toHaveLength(3);
+    expect(page().run).toBe(run + 1);
+  });
+});
+
+describe('a text and its diagram', { tags: 'slow' }, () => {
+  test('follow each other, and only a step in the diagram scrolls the text', async () => {
+    const { editor, page, settled, moveCursorTo, focusDiagram, replace } = await openText(
+      'mine.scenario.yaml',
+      SCENARIO,
+      'faultline.scenario',
+    );
+    await settled(moveCursorTo('lose:'));
+    const [loss, ...others] = page().source!.cursor!.events;
+    expect([page().source!.cursor!.isRevealed, others, page().step, editor.marked]).toEqual([true, [], 0, []]);
+
+    await settled(focusDiagram());
+    await settled(page().goTo(loss!));
+    const line = `${FAULT} # the first reply`;
+    expect([page().source, editor.marked, editor.revealed]).toEqual([{ is: 'visible' }, [line], [line]]);
+
+    await settled(moveCursorTo('op: charge'));
+    await settled(replace('faultline: 1\n', 'faultline: 1\n\n'));
+    await settled(moveCursorTo('retries'));
+    await settled(page().goTo(loss! - 1));
+    expect([page().source, editor.marked, editor.revealed]).toEqual([{ is: 'focused' }, [REQUEST], [line]]);
+  });
+
+  test('do so for a Mermaid file too', async () => {
+    const { editor, page, settled, moveCursorTo, focusDiagram } = await openText(
+      'pay.mmd',
+      STORY,
+      'faultline.recording',
+    );
+    await settled(moveCursorTo('a comment'));
+    expect(page().source).toEqual({ is: 'focused' });
+    await settled(moveCursorTo('Charged'));
+    const [reply] = page().source!.cursor!.events;
+    await settled(focusDiagram());
+    expect(editor.marked).toEqual(['alice->>shop: Charge']);
+    await settled(page().goTo(reply!));
+    expect(editor.marked).toEqual(['shop-->>alice: Charged']);
+  });
+});

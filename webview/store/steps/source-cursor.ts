@@ -1,0 +1,38 @@
+/** Follows the text beside the diagram. Its cursor highlights events, and an edit goes to the result. */
+import { shownSentence } from '../../../src/diagram/content/result/sentence';
+import { isHidden } from '../../../src/diagram/structure/rows';
+import type { Run, Store } from '../store';
+import { hasColumn, isAtEnding } from './lesson';
+
+/** Returns the drawn events of the cursor's line, or undefined if it has none. They replace the highlight of the step. */
+export function eventsAtCursor({ source: { cursor }, run, visible }: Store): readonly number[] | undefined {
+  if (cursor === undefined || cursor.run !== run?.number) return undefined;
+  const isDrawn = (event: number): boolean =>
+    event < run.columns.length && !isHidden(visible.rows, event) && run.seenBy?.knows(event) !== false;
+  const events = cursor.events.filter(isDrawn);
+  return events.length === 0 ? undefined : events;
+}
+
+/** Like `eventsAtCursor`, but only if the diagram must scroll to them. */
+export function revealedEvents(store: Store): readonly number[] | undefined {
+  return store.source.cursor?.isRevealed === true ? eventsAtCursor(store) : undefined;
+}
+
+/** Goes to the ending after each edit of a scenario's text. A user's protocol goes to its own failure instead. */
+export function showResultAfterEdit(store: Store): void {
+  let shown: Run | undefined;
+  /** The run of an edit, until its result is shown. That result can arrive later, with the ghost. */
+  let edited: Run | undefined;
+  const showResult = (): void => {
+    if (store.source.is !== 'focused') edited = undefined;
+    if (edited === undefined || !edited.complete || shownSentence(edited) === undefined) return;
+    edited = undefined;
+    if (!isAtEnding(store)) store.move('last');
+  };
+  store.on('run', () => {
+    const { run } = store;
+    const isEdit = shown !== undefined && run?.info.kind === 'scenario' && !run.info.bundled && hasColumn(run);
+    [shown, edited] = [run, isEdit ? run : undefined];
+  });
+  for (const topic of ['grew', 'annotations'] as const) store.on(topic, showResult);
+}
