@@ -10,16 +10,17 @@ import { laneX } from '../../../src/diagram/layout/lanes';
 import { eventOfRow, isHidden, rowCount, rowsBefore } from '../../../src/diagram/structure/rows';
 import { isTimed } from '../../store/run/event-labels';
 import { isAtEnding } from '../../store/steps/lesson';
-import { revealedEvents } from '../../store/steps/source-cursor';
 import type { Run, Store } from '../../store/store';
 import type { ViewState } from '../../store/view/view-state';
 import type { Camera } from './camera';
 import { CAUSE_MARGIN_PX, firstCauseOf } from './cause';
 import type { DiagramState } from '../diagram-state';
+import { createCursorFollower } from './follow-cursor';
 import type { IdleGaps } from './idle';
 import type { LaneSizer } from './lane-widths';
 import { MARGIN_PX, axisFor, axisStretch, rowPxFor } from './scale';
 import type { ViewAxis } from './scale';
+import { startShowing } from './start-showing';
 
 export interface ViewportPosition {
   /** Updates the layout and the viewport position. Returns false while the layout is still being computed. */
@@ -43,8 +44,6 @@ export interface ViewportPosition {
 /** The current event is kept between these fractions of the viewport. */
 const FOLLOW_START = 0.25;
 const FOLLOW_END = 0.7;
-/** The min distance of the result label from the edges of the viewport. */
-const LABEL_MARGIN_PX = 4;
 
 /** The point that stays fixed on screen during a layout change: an event, or the time `us` if `event` is -1. */
 interface Anchor {
@@ -74,7 +73,7 @@ export function createViewportPosition({
   let shownStep = -1;
   /** An ending shares its event with the last step. */
   let showsEnding = false;
-  let shownCursor = store.source.cursor;
+  const followCursor = createCursorFollower(store, camera, showLane);
   /** True from the scroll to a result until the next draw. */
   let awaitsLabel = false;
   /** Scroll position to restore after a reload. */
@@ -91,7 +90,7 @@ export function createViewportPosition({
       if (state.run === undefined || state.axis === undefined || !layout(state.run, state.axis)) return false;
       restore();
       if (shownStep !== store.step || showsEnding !== isAtEnding(store)) follow();
-      if (shownCursor !== store.source.cursor) followCursor(state.run, state.axis);
+      followCursor(state.axis);
       return true;
     },
     keepInView,
@@ -275,20 +274,6 @@ export function createViewportPosition({
     awaitsLabel = ring !== undefined;
   }
 
-  /** Scrolls as little as possible to show the events of the cursor's line. The first of them has priority. */
-  function followCursor({ columns }: Run, axis: ViewAxis): void {
-    shownCursor = store.source.cursor;
-    const events = revealedEvents(store);
-    if (events === undefined) return;
-    const [first, last] = [events[0]!, events.at(-1)!];
-    const send = columns.partner[first]!;
-    const start = send >= 0 && send < first && !isHidden(axis.rows, send) ? send : first;
-    const [top, bottom] = [yOf(axis, start) - CAUSE_MARGIN_PX, yOf(axis, last) + CAUSE_MARGIN_PX];
-    const target = startShowing(top, bottom, camera.target, camera.alongPx);
-    if (target !== camera.target) camera.glideTo(Math.max(0, Math.min(target, camera.totalPx - camera.alongPx)));
-    showLane(columns.node[first]!);
-  }
-
   /** Adjusts a scroll position, if the cause and the result fit in the viewport together. */
   function withCauseInView(target: number, resultY: number): number {
     const top = (firstCauseOf(store, state)?.startY ?? resultY) - CAUSE_MARGIN_PX;
@@ -332,9 +317,4 @@ function withResultInView(target: number, resultY: number, height: number): numb
   const lowestY = height * FOLLOW_END;
   const y = resultY - target;
   return y < height * FOLLOW_START || y > lowestY ? resultY - lowestY : target;
-}
-
-/** Returns the position nearest to `start` at which a viewport of `sizePx` shows a label that spans `from` to `to`. */
-function startShowing(from: number, to: number, start: number, sizePx: number): number {
-  return Math.min(from - LABEL_MARGIN_PX, Math.max(start, to + LABEL_MARGIN_PX - sizePx));
 }
