@@ -50,7 +50,7 @@ function splitStatements(driver: Driver): Dialect {
     // The critical path could change between concurrent statements at each border of their spans.
     const partMs = runsAlone(span, spans) ? 0.25 : 0;
     const prepare = { ...succeeded, id: idBeside(span, 'b'), name: driver.prepare, end: span.start + partMs };
-    const later = driver.links === true ? { attributes: SYSTEM, links: [prepare.id] } : {};
+    const later = driver.links === true ? { attributes: SYSTEM, links: [{ id: prepare.id }] } : {};
     const execute = { ...span, ...later, name: driver.execute, start: prepare.end };
     if (driver.fetch === undefined || error !== undefined) return [prepare, execute];
     const start = span.end - partMs;

@@ -25,7 +25,7 @@ function otlp(spans: readonly RecordedSpan[], errors: Spelling['errors']): unkno
     const { id, parent, service, kind, name, start, end, attributes, error, scope, links = [], events = [] } = recorded;
     const exception = pairs({ 'exception.type': 'Error', 'exception.message': error });
     const span = {
-      traceId: TRACE,
+      traceId: recorded.trace ?? TRACE,
       spanId: id,
       parentSpanId: parent,
       name,
@@ -43,11 +43,16 @@ function otlp(spans: readonly RecordedSpan[], errors: Spelling['errors']): unkno
           ? [{ timeUnixNano: `${us(end)}000`, name: 'exception', attributes: exception }]
           : []),
       ],
-      links: links.map((spanId) => ({ traceId: TRACE, spanId })),
+      links: links.map((link) => ({
+        traceId: link.trace ?? TRACE,
+        spanId: link.id,
+        attributes: link.attributes && pairs(link.attributes),
+      })),
       status: error === undefined ? {} : { code: 2, message: errors === 'event' ? '' : error },
     };
+    const instance = recorded.instance === undefined ? {} : { 'service.instance.id': recorded.instance };
     return {
-      resource: { attributes: pairs({ 'service.name': service }) },
+      resource: { attributes: pairs({ 'service.name': service, ...instance }) },
       scopeSpans: [{ scope: { name: scope }, spans: [span] }],
     };
   });

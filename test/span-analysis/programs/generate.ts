@@ -38,13 +38,22 @@ export function withCancellationsAndTransactions(program: Program, seed: number)
   return { ...program, body: handler('checkout', program.body.map(vary)) };
 }
 
-export function generateProgram(seed: number, fact: Fact = FACTS[seed % FACTS.length]!): Program {
+export interface Dice {
+  below(limit: number): number;
+  pick<T>(items: readonly T[]): T;
+}
+
+export function seededDice(seed: number): Dice {
   let state = Math.imul(seed + 1, 0x9e3779b1);
   const below = (limit: number): number => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     return Math.floor((state / 2 ** 32) * limit);
   };
-  const pick = <T>(items: readonly T[]): T => items[below(items.length)]!;
+  return { below, pick: (items) => items[below(items.length)]! };
+}
+
+export function generateProgram(seed: number, fact: Fact = FACTS[seed % FACTS.length]!): Program {
+  const { below, pick } = seededDice(seed);
   const leaves: Leaf[] = [];
   let nameCount = 0;
   /** Names have one length and no digits, so that none contains another, and none looks like a key. */

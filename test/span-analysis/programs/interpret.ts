@@ -1,7 +1,7 @@
 /** Runs a program in virtual time, and returns its spans with the truth about them. Times are in milliseconds. */
-import type { Call, Leaf, Message, OnError, Parallel, Program, Statement, Task } from './program';
+import type { Call, Leaf, Message, OnError, Parallel, Program, Spelling, Statement, Task } from './program';
 import { OVERHEAD_MS, createRecorder } from './recorder';
-import type { RecordedSpan } from './recorder';
+import type { RecordedSpan, Recorder } from './recorder';
 
 export interface Execution {
   /** The root is first. */
@@ -40,7 +40,26 @@ interface Result {
 }
 
 export function interpret({ spelling, body, onError }: Program): Execution {
-  const { spans, start, request } = createRecorder(spelling);
+  const { recorder, serve, truth } = createInterpreter(spelling);
+  const root = recorder.request(undefined, { service: 'web', name: 'checkout', method: 'POST' }, 0);
+  const { end, error } = serve({ name: 'checkout', body }, onError, root.server);
+  root.respond(end, error === undefined ? 200 : 500, error);
+  return { spans: recorder.spans, hasFailed: error !== undefined, ...truth() };
+}
+
+export interface Interpreter {
+  readonly recorder: Recorder;
+  /** Records a statement of 3 ms. */
+  query(parent: RecordedSpan, text: string, at: number): RecordedSpan;
+  runAll(statements: readonly Statement[], parent: RecordedSpan, at: number): Result;
+  serve(block: { name: string; body: readonly Statement[] }, policy: OnError, server: RecordedSpan): Result;
+  /** The truth about the statements that have run. */
+  truth(): Omit<Execution, 'spans' | 'hasFailed'>;
+}
+
+export function createInterpreter(spelling: Spelling): Interpreter {
+  const recorder = createRecorder(spelling);
+  const { start, request } = recorder;
   const calls: Execution['calls'][number][] = [];
   const [cancelled, rolledBack]: [RecordedSpan[], RecordedSpan[]] = [[], []];
   let planted: { leaf: Leaf; spans: RecordedSpan[] } | undefined;
@@ -194,8 +213,5 @@ export function interpret({ spelling, body, onError }: Program): Execution {
     }
   }
 
-  const root = request(undefined, { service: 'web', name: 'checkout', method: 'POST' }, 0);
-  const { end, error } = serve({ name: 'checkout', body }, onError, root.server);
-  root.respond(end, error === undefined ? 200 : 500, error);
-  return { spans, planted, hasFailed: error !== undefined, calls, cancelled, rolledBack };
+  return { recorder, query, runAll, serve, truth: () => ({ planted, calls, cancelled, rolledBack }) };
 }

@@ -13,10 +13,17 @@ export interface RecordedSpan {
   /** The message of a failed span. It is empty if the span has only a status. */
   error?: string;
   follows?: boolean;
-  /** Only the dialects write these, and only as OTLP. */
+  /** Only the dialects and the traffic write these, and only as OTLP. A span inherits `trace` and `instance`. */
+  readonly trace?: string | undefined;
+  readonly instance?: string | undefined;
   readonly scope?: string;
-  readonly links?: readonly string[];
+  readonly links?: readonly RecordedLink[];
   readonly events?: readonly { readonly name: string; readonly at: number; readonly fields?: object }[];
+}
+
+/** Without `trace`, it links to a span of the only trace. */
+export interface RecordedLink extends Pick<RecordedSpan, 'id' | 'trace'> {
+  readonly attributes?: RecordedSpan['attributes'];
 }
 
 /** The spans of one request to a service. */
@@ -30,7 +37,7 @@ interface Exchange {
 
 export interface Recorder {
   readonly spans: readonly RecordedSpan[];
-  start(parent: RecordedSpan, name: string, at: number, fields?: Partial<RecordedSpan>): RecordedSpan;
+  start(parent: RecordedSpan | undefined, name: string, at: number, fields?: Partial<RecordedSpan>): RecordedSpan;
   /** Without `caller`, the request is the root, which is always an HTTP request. */
   request(caller: RecordedSpan | undefined, call: Pick<Call, 'service' | 'name' | 'method'>, at: number): Exchange;
 }
@@ -50,7 +57,8 @@ export function createRecorder(spelling: Spelling): Recorder {
   function start(parent: RecordedSpan | undefined, name: string, at: number, fields: Partial<RecordedSpan> = {}) {
     const id = `a${(spans.length + 1).toString(16).padStart(15, '0')}`;
     const common = { id, parent: parent?.id, service: parent?.service ?? '', name, start: at, end: at };
-    spans.push({ ...common, kind: 'internal', attributes: {}, ...fields });
+    const origin = { trace: parent?.trace, instance: fields.service === undefined ? parent?.instance : undefined };
+    spans.push({ ...common, ...origin, kind: 'internal', attributes: {}, ...fields });
     return spans.at(-1)!;
   }
 
