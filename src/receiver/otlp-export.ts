@@ -35,7 +35,11 @@ export function exportTraces(
       name: text,
       attributes: keyValuesOf(fields),
     })),
-    links: span.links.map(({ trace, id }) => ({ traceId: trace, spanId: id })),
+    links: span.links.map(({ trace, id, attributes }) => ({
+      traceId: trace,
+      spanId: id,
+      attributes: attributes && keyValuesOf(attributes),
+    })),
     status: { code: statusCodeOf(span), message: span.message },
   });
   const logOf = ({ at, text, fields, trace, span }: Log): object => {

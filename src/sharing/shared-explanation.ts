@@ -23,6 +23,9 @@ import { sharedError } from './shared-errors';
 import type { SharedHoles } from './shared-holes';
 import { peerNameForms } from './shared-lanes';
 import type { SharedNames } from './shared-names';
+import { sharedMessagesOf } from './shared-messages';
+import type { SharedMessages } from './shared-messages';
+import type { MessageRepeat } from '../trace/queues/queue-message';
 
 export interface SharedSpans {
   readonly explained: Explained;
@@ -35,6 +38,7 @@ export interface SharedSpans {
 interface Context {
   readonly original: Explanation;
   readonly names: SharedNames;
+  readonly messages: SharedMessages;
   /** `span` is one that has the error. */
   error(error: SpanError, span: number | undefined): SpanError;
 }
@@ -53,6 +57,7 @@ export function sharedSpansOf(
   const context: Context = {
     original,
     names,
+    messages: sharedMessagesOf(original, names, quoter),
     error: (error, span) => sharedError(error, quoter, span === undefined ? undefined : codeOf(explained.detail(span))),
   };
   // The findings come first, so that their texts have the first numbers.
@@ -80,6 +85,7 @@ export function sharedSpansOf(
     errors,
     errorOfSpan: original.errorOfSpan,
     duplicateLanes: original.duplicateLanes,
+    messages: context.messages.all,
     findings,
     path: original.path,
     time: rows(original.time),
@@ -100,6 +106,7 @@ export function sharedSpansOf(
       for (const finding of focused.findings) sharedFinding(finding, context);
       for (const [span, n] of original.errorOfSpan.entries()) if (n >= 0 && isInFocus(focused, span)) errorLineOf(span);
       if (focused.findings.includes(original.findings[0]!)) names.quoteStatement();
+      context.messages.visit((span) => isInFocus(focused, span));
       names.visit([...original.spans.name.keys()].filter((span) => isInFocus(focused, span)));
     },
   };
@@ -174,8 +181,11 @@ function sharedComparison(comparison: TimeComparison, names: SharedNames): TimeC
 function sharedFinding(original: Finding, context: Context): Finding {
   const { names } = context;
   const write = <W extends Write>(each: W): W => sharedWrite(each, context);
-  const finding = { ...withName(original, names), operations: original.operations?.map(write) };
-  // A message ID may be a business key, so it is omitted.
+  const finding = {
+    ...withName(original, names),
+    operations: original.operations?.map(write),
+    queued: original.queued && sharedRepeat(original.queued, context),
+  };
   switch (finding.kind) {
     case 'failure':
       return sharedFailure(finding, context);
@@ -184,9 +194,8 @@ function sharedFinding(original: Finding, context: Context): Finding {
     case 'retry':
       return sharedRetry(finding, context);
     case 'late':
-      return { ...finding, write: finding.write && write(finding.write) };
     case 'duplicate':
-      return { ...finding, messageId: undefined, write: finding.write && write(finding.write) };
+      return { ...finding, write: finding.write && write(finding.write) };
     case 'write': {
       const request = finding.request && withParties(finding.request, names.party);
       return {
@@ -221,8 +230,24 @@ function sharedFailure(finding: FailureFinding, { original, names, error }: Cont
   };
 }
 
+function sharedRepeat(repeat: MessageRepeat, { names, messages, error }: Context): MessageRepeat {
+  const { failure, missing } = repeat;
+  const { name, id } = messages.all[repeat.message]!;
+  return {
+    ...repeat,
+    name,
+    id,
+    failure: failure && {
+      ...operationName(names.table, failure.span),
+      span: failure.span,
+      error: error(failure.error, failure.span),
+    },
+    missing: missing && { ...missing, lane: names.party(missing.lane) },
+  };
+}
+
 function sharedRetry(finding: RetryFinding, context: Context): RetryFinding {
-  const { spans, single, delivery } = finding;
+  const { spans, single } = finding;
   return {
     ...finding,
     error: context.error(finding.error, spans[0]),
@@ -230,7 +255,6 @@ function sharedRetry(finding: RetryFinding, context: Context): RetryFinding {
       ...withParties(attempt, context.names.party),
       error: context.error(attempt.error, spans[n]),
     })),
-    delivery: delivery && { ...delivery, messageId: undefined },
     single: single && { ...single, write: sharedWrite(single.write, context) },
     nested: finding.nested.map((inner) => withName(inner, context.names)),
   };

@@ -126,6 +126,7 @@ function operationOf(own: Name, facts: OperationFacts, isRoute: IsRoute): Operat
   const formsOf = (name: string): NameForms =>
     isStatement ? statementNameForms(name, facts) : spanNameForms(name, facts, isRoute);
   const general = formsOf(own.name);
+  if (!isStatement && hasMessageLabel(own, facts)) return messageOperation(own, general, formsOf(own.label));
   // The label has the path or the key if all calls have the same.
   const whole = own.label !== '' && generalLabel(own) === undefined ? formsOf(own.label).whole : general.whole;
   const named = (text: string): Name => {
@@ -135,6 +136,17 @@ function operationOf(own: Name, facts: OperationFacts, isRoute: IsRoute): Operat
     return { name, label: own.label && name };
   };
   return { own, whole: whole === general.short ? undefined : whole, named, shared: named(general.short) };
+}
+
+function hasMessageLabel({ name, label }: Name, { message }: OperationFacts): boolean {
+  return message?.name !== undefined && label.includes(message.name) && !name.includes(message.name);
+}
+
+/** A routing key may have a value, so the label is shortened like a name. */
+function messageOperation(own: Name, name: NameForms, label: NameForms): Operation {
+  const named = (text: string): Name =>
+    text === own.label && name.short === own.name ? own : { name: text, label: '' };
+  return { own, whole: label.short === own.label ? undefined : own.label, named, shared: named(label.short) };
 }
 
 /** Gives the selected names back. Returns a function that passes the name of an operation to the quoter. */

@@ -19,6 +19,7 @@ import { groupByProblem, listedProblem } from './lists/problem-groups';
 import type { ProblemGroup } from './lists/problem-groups';
 import { recordedPlacesOf } from './lists/problem-sites';
 import { problemText } from './lists/problem-text';
+import { messageJson, repeatJson } from './messages/json';
 
 /** The values of `status` are an interface, so a more specific status has the value of the general one. */
 const JSON_STATUSES: { readonly [S in TraceStatus]?: TraceStatus } = {
@@ -32,7 +33,7 @@ const JSON_STATUSES: { readonly [S in TraceStatus]?: TraceStatus } = {
 
 /** `explanation` must have times relative to the root's start. `traces` are all traces of the file. */
 export function explanationJson(explanation: Explanation, spans: readonly Span[], traces: readonly TraceSummary[]) {
-  const { summary, findings, time, path, concurrent, after, missingSpans, comparison } = explanation;
+  const { summary, findings, messages, time, path, concurrent, after, missingSpans, comparison } = explanation;
   const unfinished = unfinishedSpans(explanation).map((span) => spans[span]!.id);
   const incomplete = holesOf(explanation);
   const whole = explanation.focus?.whole ?? explanation;
@@ -56,8 +57,10 @@ export function explanationJson(explanation: Explanation, spans: readonly Span[]
       spans: finding.spans.map((span) => spans[span]!.id),
       ...fieldsOfKind(finding, spans),
       ...operationsJson(finding),
+      queueMessage: finding.queued && repeatJson(finding.queued, spans),
       text: findingText(finding),
     })),
+    ...(messages.length > 0 && { messages: messages.map((message) => messageJson(message, spans)) }),
     time: time.map(rowJson),
     // Both ends are rounded before the subtraction, so that the segments have no gaps.
     path: Array.from(path.span, (span, n) => ({
@@ -158,7 +161,7 @@ function fieldsOfKind(finding: Finding, spans: readonly Span[]): object {
       return {
         twice: true,
         ...(verdictOf(finding) === 'written-twice' && { writtenTwice: true }),
-        messageId: finding.messageId,
+        messageId: finding.queued?.id,
         write: writeJson(finding.write),
       };
     case 'write':

@@ -15,6 +15,7 @@ import { hasSucceededAlone } from './graph/span-graph';
 import { mayRepeatCalls, mayWaitForPool } from './repeats/repeated-calls';
 import { summaryOf } from './summary';
 import { mayRunTwice } from './writes/duplicates';
+import { messageLabel } from '../spans/message-label';
 
 /** Returns undefined if the trace needs the analysis. */
 export function uneventfulSummary(spans: readonly Span[], root: Span, logs: readonly Log[]): TraceSummary | undefined {
@@ -51,7 +52,8 @@ function rootNameOf(root: Span, spans: readonly Span[]): Pick<TraceSummary, 'nam
   // The label of an RPC depends on the other services that have its method.
   const hasSameMethod = (span: Span): boolean => nameOf(span) !== name && nameOf(span).endsWith(`/${method}`);
   if (method !== undefined && (root.kind !== 'server' || spans.some(hasSameMethod))) return undefined;
-  const label = routeLabel(name) ?? (query === undefined ? method : readSql(name, system).label);
+  const label =
+    messageLabel(root, name) ?? routeLabel(name) ?? (query === undefined ? method : readSql(name, system).label);
   return label === undefined ? { name } : { name, label };
 }
 

@@ -49,6 +49,8 @@ export type Attributes = { readonly [name: string]: Plain };
 export interface Link {
   readonly trace: string;
   readonly id: string;
+  /** They describe one message of a batch. Absent if there are none. */
+  readonly attributes?: Attributes | undefined;
 }
 export interface SpanNote {
   readonly at: number | undefined;

@@ -19,6 +19,14 @@ const EXAMPLES: Record<string, readonly [SpanOptions, object]> = {
   'OpenTelemetry, earlier names': [call('GET', { 'http.status_code': '503' }), { result: { hasFailed: true } }],
   'OpenTelemetry’s own instrumentations': [{ scope: 'io.opentelemetry.kafka' }, { result: { isRecorded: true } }],
   'OpenTracing, Zipkin and Datadog': [call('q', { 'sql.query': 'SELECT 1' }), { db: { query: 'SELECT 1' } }],
+  'OpenTelemetry, RabbitMQ': [
+    { kind: 'producer', attributes: { 'messaging.rabbitmq.destination.routing_key': 'order.116.paid' } },
+    { message: { name: 'order.?.paid' } },
+  ],
+  'OpenTelemetry, Pub/Sub and Service Bus': [
+    { attributes: { 'messaging.system': 'servicebus', 'azure.servicebus.message.delivery_count': '3' } },
+    { message: { deliveryCount: 3 } },
+  ],
   'Generative AI and MCP': [{ attributes: { 'openinference.span.kind': 'LLM' } }, { agent: { step: 'model' } }],
   Micrometer: [{ scope: 'org.springframework.boot' }, { result: { isRecorded: true } }],
   'Micrometer, HTTP': [
@@ -33,6 +41,11 @@ const EXAMPLES: Record<string, readonly [SpanOptions, object]> = {
     { ...call('connection', { 'jdbc.datasource.name': 'shop' }), notes: [event('acquired'), event('rollback')] },
     { part: 'pool-wait', db: { acquiredAt: 5e6, transactionEnds: [{ kind: 'rollback', at: 5e6 }] } },
   ],
+  'Spring Kafka': [
+    { attributes: { 'messaging.source.name': 'orders', 'messaging.kafka.source.partition': '2', 'kafka.offset': 41 } },
+    { message: { name: 'orders', id: 'offset 41' } },
+  ],
+  'Brave, Kafka and RabbitMQ': [{ attributes: { 'kafka.topic': 'orders' } }, { message: { name: 'orders' } }],
   'Java agent, JDBC': [{ name: 'HikariDataSource.getConnection' }, { part: 'pool-wait' }],
   'Java agent, Hibernate': [{ name: 'Transaction.commit' }, { part: 'commit' }],
   'Java agent, WebFlux': [{ name: 'Orders.list', scope: 'io.opentelemetry.spring-webflux-5.0' }, { part: 'handler' }],

@@ -6,7 +6,7 @@ import { PbfReader } from 'pbf';
 import { decodeUtf8 } from '../../base/files/utf8';
 import type { Plain } from '../../trace/trace';
 import { NO_LINKS, NO_NOTES } from '../../spans/span';
-import type { MutableSpan, Log, Origin, Process, Span } from '../../spans/span';
+import type { Link, Log, MutableSpan, Origin, Process, Span } from '../../spans/span';
 import { KINDS, STATUS_ERROR, STATUS_OK, processOf } from './json';
 import { logOf } from './log';
 import type { LogRecord } from './log';
@@ -193,7 +193,7 @@ function findField(bytes: Uint8Array, from: number, to: number, field: number): 
 
 function readSpan(pbf: PbfReader, end: number, process: Process, origin: Origin, scope: string | undefined): Span {
   const attributes: Attributes = {};
-  const links: { trace: string; id: string }[] = [];
+  const links: Link[] = [];
   const notes: { at: number | undefined; text: string; fields: Attributes }[] = [];
   const span: MutableSpan = {
     trace: '',
@@ -249,9 +249,10 @@ function readSpan(pbf: PbfReader, end: number, process: Process, origin: Origin,
         case 13:
           return void links.push(
             pbf.readMessage(
-              (field, link: { trace: string; id: string }) => {
+              (field, link: { trace: string; id: string; attributes?: Attributes }) => {
                 if (field === 1) link.trace = idOf(pbf) ?? '';
                 else if (field === 2) link.id = idOf(pbf) ?? '';
+                else if (field === 4) readAttribute(pbf, (link.attributes ??= {}));
               },
               { trace: '', id: '' },
             ),

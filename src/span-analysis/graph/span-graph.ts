@@ -4,7 +4,7 @@ import type { SpanTable } from '../../trace/span-report/explanation';
 import { factsOf } from '../../spans/facts/read-facts';
 import type { Part, SpanFacts } from '../../spans/facts/span-facts';
 import type { LinkedSpans } from '../../spans/link-spans';
-import type { Process, Span } from '../../spans/span';
+import type { Process, Span, SpanIds } from '../../spans/span';
 import { SLICE, inRanges } from '../../base/job';
 import { OUTCOME, sendsRequest } from '../../spans/call-outcomes';
 import type { CallOutcomes } from '../../spans/call-outcomes';
@@ -24,10 +24,12 @@ import { withNestedDriverSpans } from './driver-spans';
 import { documentLabel, isDocumentQuery, qualifiedRpcLabels, routeLabel, rpcLabel } from './operation-labels';
 import type { Rpc } from './operation-labels';
 import type { SpanLimit } from '../../trace/span-report/limits';
+import { messageLabel } from '../../spans/message-label';
 
 export interface SpanGraph extends Tree, Pick<SpanTable, 'request' | 'outer' | 'inner'> {
   readonly spans: readonly Span[];
   readonly facts: readonly SpanFacts[];
+  readonly ids: SpanIds;
   readonly root: number;
   readonly outcomes: CallOutcomes;
   readonly lane: Int32Array;
@@ -87,6 +89,7 @@ export function* spanGraphOf(recorded: LinkedSpans, peerLane?: Int32Array): Gene
   const graph = {
     spans,
     facts: linked.facts,
+    ids: linked.ids,
     root,
     outcomes,
     lane: lanes.of,
@@ -317,6 +320,8 @@ function* columnsOf(linked: LinkedSpans): Generator<void, Columns> {
         flags[i]! |= SPAN_FLAG.enqueue;
       if (facts[i]!.alias !== undefined) name[i] = intern(facts[i]!.alias!);
       readAgentStep(i);
+      const label = facts[i]!.message && messageLabel(spans[i]!, texts[name[i]!]!);
+      if (label !== undefined) name[i] = withLabel(name[i]!, label);
     }
   });
   for (const [id, label] of qualifiedRpcLabels(rpcs)) labels[id] = label;

@@ -6,7 +6,6 @@ import { addTo } from '../../base/structures/collections';
 import { factsOf } from '../../spans/facts/read-facts';
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import { childrenOf } from '../../trace/span-report/tree';
-import { messageIdOf } from './redeliveries';
 import { TOLERANCE_NS, hasFlag, nameKey, spansWith } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
 
@@ -28,7 +27,7 @@ export function rerunsOf(graph: SpanGraph): number[][] {
     .filter((runs) => runs.length > 1 && runs.slice(1).every((span, n) => isRerunOf(graph, span, runs[n]!)));
 }
 
-/** Consumer spans are matched in redeliveries.ts. */
+/** A consumer span is a delivery of its message instead. */
 export function isHandler(graph: SpanGraph, span: number): boolean {
   const { parent, role, service } = graph;
   const sender = parent[span]!;
@@ -39,7 +38,8 @@ export function isHandler(graph: SpanGraph, span: number): boolean {
 }
 
 export function taskIdOf(graph: SpanGraph, span: number): string | undefined {
-  return messageIdOf(graph, span) ?? graph.facts[span]!.message?.taskId;
+  const { id, taskId } = graph.facts[span]!.message ?? {};
+  return id ?? taskId;
 }
 
 function isRerunOf(graph: SpanGraph, span: number, previous: number): boolean {

@@ -12,18 +12,24 @@ import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import { sortSpans } from '../../trace/span-report/sort-spans';
 import { isMiss } from '../failures/causes';
 import { isConflict, splitAtAcceptedConflicts } from './conflicts';
-import { redeliveriesOf } from './redeliveries';
 import { isHandler, rerunsOf, taskIdOf } from './reruns';
 import { TOLERANCE_NS, hasFlag, isExecution, nameKey } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
 import { memoize } from '../../base/structures/memoize';
 import { nearestAncestors } from '../../trace/span-report/tree';
+import { queueMessagesOf } from '../messages/queue-messages';
+import { repeatedMessages } from '../messages/repeats';
+import type { RepeatedMessage } from '../messages/repeats';
+import type { QueueMessage } from '../../trace/queues/queue-message';
 
 export interface Retries {
   /** The attempts of each retried call or redelivered message, in order. */
   readonly chains: readonly (readonly number[])[];
   /** For each span, the index of the chain of which it is an attempt, or -1. */
   readonly chainOf: Int32Array;
+  readonly messages: readonly QueueMessage[];
+  /** A repeat is a chain too if it has several spans, none of which is in another chain. */
+  readonly repeatedMessages: readonly RepeatedMessage[];
 }
 
 /** The statuses below 500 after which a client sends the same request again. For 409, see also conflicts.ts. */
@@ -70,10 +76,16 @@ export function* retriesOf(graph: SpanGraph): Generator<void, Retries> {
       for (const chain of found) chains.push(chain);
     }
   }
-  for (const deliveries of yield* redeliveriesOf(graph)) chains.push(deliveries);
   for (const runs of rerunsOf(graph)) chains.push(runs);
   for (const [n, chain] of chains.entries()) for (const attempt of chain) chainOf[attempt] = n;
-  return { chains, chainOf };
+  const messages = yield* queueMessagesOf(graph);
+  const repeats = repeatedMessages(messages);
+  for (const { spans: deliveries } of repeats) {
+    if (deliveries.length < 2 || deliveries.some((span) => chainOf[span]! >= 0)) continue;
+    for (const span of deliveries) chainOf[span] = chains.length;
+    chains.push(deliveries);
+  }
+  return { chains, chainOf, messages, repeatedMessages: repeats };
 }
 
 export interface RetryGroup {

@@ -7,7 +7,7 @@ import { addTo } from '../../base/structures/collections';
 import { SLICE } from '../../base/job';
 import { factsOf } from '../../spans/facts/read-facts';
 import type { Span } from '../../spans/span';
-import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
+import { SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { RepeatedOperation, Write } from '../../trace/span-report/explanation';
 import { severityOf } from '../../trace/span-report/finding-kinds';
 import { childrenOf } from '../../trace/span-report/tree';
@@ -15,17 +15,20 @@ import { isTransport } from '../graph/duplicate-calls';
 import type { Effects } from './effects';
 import { hasCallerGivenUp } from '../failures/late-responses';
 import { UNSAFE_METHOD } from './operations';
-import { messageIdOf } from '../repeats/redeliveries';
-import { requestKey } from '../repeats/retries';
 import type { Retries } from '../repeats/retries';
-import { hasFlag, isExecution, nameKey } from '../graph/span-graph';
+import { nameKey } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
 import type { Writes } from './writes';
+import { isUncertainRepeat, mayRepeatMessage } from '../messages/repeats';
+import type { RepeatedMessage } from '../messages/repeats';
+import type { Delivery } from '../../trace/queues/queue-message';
+import { executionsByRequest } from './executions';
 
 export interface Duplicate {
   /** The server or consumer spans, in order of their start. A call stands for a server span that is missing. */
   readonly spans: readonly number[];
-  readonly messageId: string | undefined;
+  /** Set if the executions are deliveries. */
+  readonly message: RepeatedMessage | undefined;
   /** A write that each execution has. */
   readonly write: Write | undefined;
   /** Most severe first. Without any, the work only may have been repeated. */
@@ -37,14 +40,14 @@ export interface Duplicate {
 type Repeat = Pick<Duplicate, 'spans' | 'write' | 'operations'>;
 
 /**
- * Without a failure, a handler runs twice only if one call has several server spans, or if one service has several
- * consumer spans. A server span finds its call by its parent, by its own ID, or by a link.
+ * Without a failure, a handler runs twice only if one call has several server spans, or if a message is repeated. A
+ * server span finds its call by its parent, by its own ID, or by a link.
  */
 export function mayRunTwice(spans: readonly Span[]): boolean {
   const seen = new Set<string | undefined>();
   const recurs = (key: string | undefined): boolean => seen.size === seen.add(key).size;
-  return spans.some(({ kind, id, parent, process }) =>
-    kind === 'server' ? recurs(id) || recurs(parent) : kind === 'consumer' && recurs(`in ${process.service}`),
+  return (
+    spans.some(({ kind, id, parent }) => kind === 'server' && (recurs(id) || recurs(parent))) || mayRepeatMessage(spans)
   );
 }
 
@@ -56,11 +59,26 @@ export function* duplicatesOf(
 ): Generator<void, Duplicate[]> {
   const { spans, order, parent, role, start } = graph;
   const repeats = [...retries.chains, ...(yield* resendsOf(graph))];
-  if (repeats.length === 0) return [];
+  const messageOf = new Map<number, RepeatedMessage>();
+  const redeliveries: (readonly Delivery[])[] = [];
+  for (const message of retries.repeatedMessages) {
+    const { deliveries } = message;
+    if (deliveries.length < 2 || deliveries.some(({ span }) => messageOf.has(span))) continue;
+    for (const { span } of deliveries) messageOf.set(span, message);
+    redeliveries.push(deliveries);
+  }
+  if (repeats.length + redeliveries.length === 0) return [];
+  const requests = yield* executionsByRequest(graph, repeats, redeliveries, writes);
+  /** The deliveries in or above each execution may be for different messages or subscribers. */
+  const isUncertain = new Uint8Array(order.length);
+  for (const message of new Set(messageOf.values()))
+    if (isUncertainRepeat(message))
+      for (const { span, orphans = [span] } of message.deliveries) for (const each of orphans) isUncertain[each] = 1;
+  for (const i of order) if (role[i] !== SPAN_ROLE.consumer) isUncertain[i]! |= isUncertain[parent[i]!] ?? 0;
   const found: Repeat[] = [];
   /** The severity of the duplicate of each execution, or 0. */
   const severity = new Uint8Array(order.length);
-  for (const [n, executions] of (yield* executionsByRequest(graph, repeats, writes)).entries()) {
+  for (const [n, executions] of requests.entries()) {
     if (n % (SLICE / 4) === 0) yield;
     const repeat = executions.length < 2 ? undefined : repeatAmong(executions);
     if (repeat === undefined) continue;
@@ -68,10 +86,13 @@ export function* duplicatesOf(
     for (const span of repeat.spans) severity[span] = severityOf(repeat.operations);
   }
   const above = new Uint8Array(order.length);
-  for (const i of order) if (parent[i]! >= 0) above[i] = Math.max(above[parent[i]!]!, severity[parent[i]!]!);
+  for (const i of order) {
+    const up = parent[i]!;
+    if (up >= 0) above[i] = Math.max(above[up]!, severity[writes.missingHandlerOf(up) ?? up]!);
+  }
   return found.map((repeat) => ({
     ...repeat,
-    messageId: role[repeat.spans[0]!] === SPAN_ROLE.consumer ? messageIdOf(graph, repeat.spans[0]!) : undefined,
+    message: messageOf.get(repeat.spans[0]!),
     isNested: repeat.spans.every((span) => above[span]! >= severity[span]!),
   }));
 
@@ -81,7 +102,10 @@ export function* duplicatesOf(
       writes.operations(span).some((write) => writes.hasCompleted(span) || writes.owner[write] === span),
     );
     if (writers.length > 0) {
-      const operations = effects().repeatedOperations(writers);
+      const operations = effects().repeatedOperations(
+        writers,
+        writers.some((span) => isUncertain[span] === 1),
+      );
       const [worst] = operations;
       if (worst !== undefined) {
         const repeating = new Set(operations.flatMap((operation) => operation.executions));
@@ -125,58 +149,6 @@ export function* duplicatesOf(
       UNSAFE_METHOD.test(factsOf(spans[span]!).http?.method ?? '')
     );
   }
-}
-
-/** Groups the server and consumer spans by the request that they execute. Each of `repeats` is one request. */
-function* executionsByRequest(
-  graph: SpanGraph,
-  repeats: readonly (readonly number[])[],
-  writes: Writes,
-): Generator<void, number[][]> {
-  const { order, parent, scope, role, server } = graph;
-  const repeatOf = new Int32Array(order.length).fill(-1);
-  for (const [n, repeat] of repeats.entries()) for (const span of repeat) repeatOf[span] = n;
-  /** The request of each span that is a repeat or inside one, and of each repeat. Others have 0. */
-  const [request, requestOfRepeat] = [new Int32Array(order.length), new Int32Array(repeats.length)];
-  const [ids, counts] = [new Map<string, number>(), new Map<string, number>()];
-  const executions = new Map<number, number[]>();
-  /** The request of the server spans that handle each call's request. */
-  const handledAs = new Map<number, number>();
-  const callsWithoutServer: number[] = [];
-  let lastId = 0;
-  /** The nth call with one key in one attempt corresponds to the nth such call in each other attempt. */
-  const correspondingTo = (outer: number, key: string): number => {
-    const nth = (counts.get(`${outer} ${key}`) ?? 0) + 1;
-    counts.set(`${outer} ${key}`, nth);
-    const identity = `${request[outer]} ${nth} ${key}`;
-    if (!ids.has(identity)) ids.set(identity, ++lastId);
-    return ids.get(identity)!;
-  };
-  for (let n = 0; n < order.length; n++) {
-    if (n % (SLICE / 4) === 0) yield;
-    const i = order[n]!;
-    const [outer, repeat] = [
-      role[i] === SPAN_ROLE.server && server[parent[i]!]! >= 0 ? parent[i]! : scope[i]!,
-      repeatOf[i]!,
-    ];
-    const isExecuted = isExecution(graph, i);
-    const isInside = outer >= 0 && request[outer] !== 0;
-    if (
-      !(isInside || repeat >= 0) ||
-      !(isExecuted || role[i] === SPAN_ROLE.client || hasFlag(graph, i, SPAN_FLAG.call))
-    )
-      continue;
-    if (repeat >= 0 && requestOfRepeat[repeat] !== 0) request[i] = requestOfRepeat[repeat]!;
-    // Each attempt sends a new message, so a consumer corresponds to no consumer of another attempt.
-    else if (!isInside || role[i] === SPAN_ROLE.consumer) request[i] = ++lastId;
-    else request[i] = correspondingTo(outer, isExecuted ? `${nameKey(graph, i)}` : requestKey(graph, i));
-    if (repeat >= 0) requestOfRepeat[repeat] = request[i]!;
-    if (isExecuted) addTo(executions, request[i]!, i);
-    if (isExecuted && isInside && server[outer] === i) handledAs.set(request[outer]!, request[i]!);
-    if (writes.lacksServer(i)) callsWithoutServer.push(i);
-  }
-  for (const call of callsWithoutServer) addTo(executions, handledAs.get(request[call]!) ?? request[call]!, call);
-  return [...executions.values()];
 }
 
 /** Returns the groups of server spans that received one HTTP request, which a proxy without spans sent again. */

@@ -8,10 +8,14 @@ import type { Coverage } from './coverage';
 import { nameKey } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
 import type { Writes } from './writes';
+import { isQuery } from './operations';
 
 export interface Effects {
-  /** Returns the operations that may write and occur in at least two executions, most severe first. */
-  repeatedOperations(executions: readonly number[]): RepeatedOperation[];
+  /**
+   * Returns the operations that may write and occur in at least two executions, most severe first. With `isUncertain`,
+   * the executions may work for different messages or subscribers, so no verdict is certain.
+   */
+  repeatedOperations(executions: readonly number[], isUncertain?: boolean): RepeatedOperation[];
   /** Returns the most significant write if only one execution wrote, and all operations are recognized. */
   singleWrite(executions: readonly number[]): SingleWrite | undefined;
 }
@@ -24,7 +28,7 @@ export function effectsOf(graph: SpanGraph, writes: Writes, coverage: Coverage):
   const isServed = (write: number): boolean => writes.isRequest(write) && server[write]! >= 0;
   return { repeatedOperations, singleWrite };
 
-  function repeatedOperations(executions: readonly number[]): RepeatedOperation[] {
+  function repeatedOperations(executions: readonly number[], isUncertain = false): RepeatedOperation[] {
     const all = new Map<string, Map<number, number>>();
     /** For each operation, its committed inserts or increments by their recorded literals. */
     const certain = new Map<string, Map<string, Map<number, number>>>();
@@ -46,7 +50,17 @@ export function effectsOf(graph: SpanGraph, writes: Writes, coverage: Coverage):
       repeated.push({ ...writes.describe([...shown.values()]), executions: [...runs.keys()], verdict });
     }
     const severity = ({ verdict }: RepeatedOperation): number => VERDICTS[verdict].severity;
-    return repeated.sort((a, b) => severity(b) - severity(a) || start[a.spans[0]!]! - start[b.spans[0]!]!);
+    repeated.sort((a, b) => severity(b) - severity(a) || start[a.spans[0]!]! - start[b.spans[0]!]!);
+    return isUncertain ? withoutCertainty(repeated) : repeated;
+  }
+
+  /** The verdicts no longer tell the operations apart, so a statement precedes the calls and the publishes. */
+  function withoutCertainty(repeated: readonly RepeatedOperation[]): RepeatedOperation[] {
+    const rank = ({ verdict, spans }: RepeatedOperation): number =>
+      verdict === 'ran-twice' ? 2 : Number(!isQuery(graph, spans[0]!));
+    return repeated
+      .toSorted((a, b) => rank(a) - rank(b))
+      .map((each) => (each.verdict === 'ran-twice' ? each : { ...each, verdict: 'maybe-written-twice' }));
   }
 
   function uncertainVerdict(runs: Runs): Verdict {

@@ -10,7 +10,6 @@ import { spanLabel } from '../../trace/span-report/operation';
 import { isInterruption } from '../failures/causes';
 import { hasCallerGivenUp } from '../failures/late-responses';
 import { SAFE_METHOD, UNSAFE_METHOD, isQuery, wasRejected } from './operations';
-import { messageIdOf } from '../repeats/redeliveries';
 import { withRelatedWrites } from './related-writes';
 import { hasFlag, isExecution, spansWith } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
@@ -44,10 +43,11 @@ const SQL_WRITE = /^(?:batch )?(?:with|insert|update|delete|merge|upsert|replace
 const WITHOUT_TRANSACTIONS = /mongo|dynamo|cosmos|couch|cassandra|scylla|clickhouse|elastic|opensearch/i;
 const READ_TABLE = /\b(?:from|join) (?:\S+\.)?["`[]?([\p{L}\d_$#]+)/giu;
 
-/** Returns a function that gives the operations among the calls of an execution. */
+/** Returns a function that gives the operations among the calls of an execution. `requeues` are no operations. */
 export function createOperationFinder(
   graph: SpanGraph,
   statementsAt: (span: number) => readonly Statement[],
+  requeues: ReadonlySet<number>,
 ): (execution: number, calls: readonly number[]) => Iterable<Operation> {
   const { spans, service } = graph;
   const servicesWith = memoize((wanted: Statement['kind']): ReadonlySet<number> => {
@@ -71,7 +71,7 @@ export function createOperationFinder(
         continue;
       }
       if (hasFlag(graph, span, SPAN_FLAG.failed | SPAN_FLAG.abandoned)) failedCalls.push(span);
-      const operation = callOperation(graph, span, execution);
+      const operation = requeues.has(span) ? undefined : callOperation(graph, span);
       if (operation !== undefined) operations.set(span, operation);
     }
     const lastStart = calls.reduce((last, span) => Math.max(last, graph.start[span]!), -Infinity);
@@ -164,24 +164,14 @@ function hasFailedItself(graph: SpanGraph, execution: number): boolean {
 }
 
 /** Returns the operation of a send or of a call that is no query, unless it is a read or was refused. */
-function callOperation(graph: SpanGraph, call: number, execution: number): Operation | undefined {
+function callOperation(graph: SpanGraph, call: number): Operation | undefined {
   const span = graph.spans[call]!;
   const hasSucceeded = hasFlag(graph, call, SPAN_FLAG.succeeded);
   const method = factsOf(span).http?.method ?? '';
   if (!hasSucceeded && (wasRejected(graph, call) || graph.outcomes.of[call] === OUTCOME.answered)) return undefined;
-  if (isEnqueue(span)) {
-    if (isRequeue(graph, call, execution)) return undefined;
-    return { span: call, rank: hasSucceeded ? RANK.message : RANK.possible, repetition: 'sends' };
-  }
+  if (isEnqueue(span)) return { span: call, rank: hasSucceeded ? RANK.message : RANK.possible, repetition: 'sends' };
   if (hasSucceeded && UNSAFE_METHOD.test(method)) return { span: call, rank: RANK.request, repetition: 'may-add' };
   const isTraced = graph.outcomes.callee[call]! >= 0;
   if (isTraced || SAFE_METHOD.test(method) || isSettlement(span)) return undefined;
   return { span: call, rank: RANK.possible, repetition: 'unreadable' };
-}
-
-/** Returns whether a failed consumer sends its own message again, which is how Celery retries. */
-function isRequeue(graph: SpanGraph, send: number, execution: number): boolean {
-  const id = hasFlag(graph, execution, SPAN_FLAG.failed) ? messageIdOf(graph, execution) : undefined;
-  const queueOf = (span: number): string | undefined => graph.facts[span]!.message?.destination;
-  return id !== undefined && id === messageIdOf(graph, send) && queueOf(send) === queueOf(execution);
 }

@@ -17,16 +17,19 @@ import { TOLERANCE_NS, calleeOf, hasFlag, isExecution, spansWith } from '../grap
 import type { SpanGraph } from '../graph/span-graph';
 import type { Repetition, Statement } from '../statements/statement';
 import { SPAN_LIMITS } from '../../trace/span-report/limits';
+import type { Publish, QueueMessage } from '../../trace/queues/queue-message';
 
 export interface Writes {
   /** The spans, with the work of a missing server span under the failed call during which it ran. */
   readonly tree: Tree;
-  /** The nearest execution above each span, or -1. */
+  /** The nearest execution above each span, or -1. The first span of a missing handler stands for that handler. */
   readonly owner: Int32Array;
   /** The writes to a database or a queue, in order of their end. */
   readonly stored: readonly number[];
   /** Returns whether a call stands for its missing server span. */
   lacksServer(call: number): boolean;
+  /** Returns the span that stands for the missing handler in which a span ran directly. */
+  missingHandlerOf(orphan: number): number | undefined;
   /** Returns the writes below a span, most significant first. Of equal ones, the last is first. */
   inside(span: number): readonly number[];
   /** Like `inside`, followed by the operations that only may have written, such as a stored procedure. */
@@ -56,9 +59,10 @@ export interface Writes {
   commonTo(executions: readonly number[]): Write | undefined;
 }
 
-export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
+export function* writesOf(graph: SpanGraph, messages: readonly QueueMessage[]): Generator<void, Writes> {
   const { name, role, end, outcomes } = graph;
-  const { tree, callsWithoutServer } = withMissingServers(graph);
+  const missingHandlers = missingHandlersByOrphan(messages);
+  const { tree, callsWithoutServer } = withMissingServers(graph, missingHandlers);
   const { order, parent } = tree;
   const owner = new Int32Array(order.length).fill(-1);
   const isRedundant = redundantSpansOf(graph);
@@ -68,21 +72,22 @@ export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
     const i = order[n]!;
     const up = parent[i]!;
     // A consumer does not work for the request that sent its message.
-    if (up < 0 || role[i] === SPAN_ROLE.consumer) continue;
-    owner[i] = isExecution(graph, up) || callsWithoutServer.has(up) ? up : owner[up]!;
+    if (role[i] === SPAN_ROLE.consumer) continue;
+    if (up < 0) owner[i] = missingHandlers.get(i) ?? -1;
+    else owner[i] = isExecution(graph, up) || callsWithoutServer.has(up) ? up : owner[up]!;
     if (owner[i]! < 0 || isRedundant[i] === 1 || hasFlag(graph, i, SPAN_FLAG.setup)) continue;
     const sends = role[i] === SPAN_ROLE.client || role[i] === SPAN_ROLE.producer;
     if (sends || hasFlag(graph, i, SPAN_FLAG.query) || isEnclosingCommit(graph, i)) addTo(callsOf, owner[i]!, i);
   }
   const statementsAt = createStatementReader(graph);
-  const operationsAmong = createOperationFinder(graph, statementsAt);
+  const operationsAmong = createOperationFinder(graph, statementsAt, requeuesAmong(graph, messages));
   const operationOf = new Map<number, Operation>();
   const below = new Map<number, number[]>();
   const readers = new Set<number>();
   const stored: number[] = [];
   const forCallers = (execution: number, visit: (caller: number) => void): void => {
     let at = execution;
-    for (let n = 0; at >= 0 && n < SPAN_LIMITS.callers; at = owner[at]!, n++) visit(at);
+    for (let n = 0; at >= 0 && n < SPAN_LIMITS.callers; at = owner[at] === at ? -1 : owner[at]!, n++) visit(at);
     if (at >= 0) graph.limits.add('callers');
   };
   for (const [execution, calls] of callsOf) {
@@ -117,6 +122,7 @@ export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
     owner,
     stored: stored.sort((a, b) => end[a]! - end[b]! || compareTied(graph, a, b)),
     lacksServer: (call) => callsWithoutServer.has(call),
+    missingHandlerOf: (orphan) => missingHandlers.get(orphan),
     inside,
     operations,
     hasStatement,
@@ -129,7 +135,7 @@ export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
       return readers.has(span) && statements.length === 0 ? 'read' : undefined;
     },
     hasCompleted(span) {
-      if (!hasFlag(graph, span, SPAN_FLAG.succeeded)) return false;
+      if (!hasFlag(graph, span, SPAN_FLAG.succeeded) || missingHandlers.has(span)) return false;
       const last = outcomes.lastWork(span);
       return last === span || (hasFlag(graph, last, SPAN_FLAG.succeeded) && !hasStatement(last, 'rollback'));
     },
@@ -153,14 +159,32 @@ export function* writesOf(graph: SpanGraph): Generator<void, Writes> {
   };
 }
 
+function missingHandlersByOrphan(messages: readonly QueueMessage[]): Map<number, number> {
+  const handlers = new Map<number, number>();
+  for (const { deliveries } of messages)
+    for (const { span, orphans = [] } of deliveries) for (const orphan of orphans) handlers.set(orphan, span);
+  return handlers;
+}
+
+/** Returns the publishes by which a consumer returns its own message to the queue, which is how Celery retries. */
+function requeuesAmong(graph: SpanGraph, messages: readonly QueueMessage[]): Set<number> {
+  const isRequeue = ({ span, number }: Publish): boolean => number === 0 && !hasFlag(graph, span, SPAN_FLAG.failed);
+  return new Set(messages.flatMap(({ publishes }) => publishes.filter(isRequeue).map(({ span }) => span)));
+}
+
 /**
  * A server that is killed exports its finished inner spans, but not its own span. Each of them belongs to the only
  * failed call without a server span that another service had open at the time.
  */
-function withMissingServers(graph: SpanGraph): { readonly tree: Tree; readonly callsWithoutServer: Set<number> } {
+function withMissingServers(
+  graph: SpanGraph,
+  missingHandlers: ReadonlyMap<number, number>,
+): { readonly tree: Tree; readonly callsWithoutServer: Set<number> } {
   const { order, parent, server, service, start, end } = graph;
   const callsWithoutServer = new Set<number>();
-  const orphans = spansWith(graph, SPAN_FLAG.orphan).filter((span) => span !== graph.root && !isExecution(graph, span));
+  const orphans = spansWith(graph, SPAN_FLAG.orphan).filter(
+    (span) => span !== graph.root && !isExecution(graph, span) && !missingHandlers.has(span),
+  );
   if (orphans.length === 0) return { tree: graph, callsWithoutServer };
   const isUnderRoot = new Uint8Array(order.length);
   for (const i of order) isUnderRoot[i] = i === graph.root ? 1 : (isUnderRoot[parent[i]!] ?? 0);

@@ -44,6 +44,9 @@ export const FIELDS = [
   'taskId',
   'task',
   'queue',
+  'routingKey',
+  'deliveryCount',
+  'retryCount',
   'partition',
   'offset',
   'group',
@@ -131,6 +134,10 @@ export interface Traits {
   readonly reasonField?: string;
   /** The kind of span that `failed` ends without an error status. It does not outrank a status code. */
   readonly failsSilently?: 'consumer' | 'server';
+  /** A job may wait between its steps. Such a run ends neither as `failed` nor as `completed`. */
+  readonly suspendsJobs?: true;
+  /** The messaging system of a span that names none. */
+  readonly broker?: string;
   readonly agentSteps?: Readonly<Record<string, AgentFacts['step']>>;
   /** The operations that accept a message for later processing. */
   readonly sends?: RegExp;

@@ -112,6 +112,23 @@ const CONVENTIONS: readonly Dialect[] = [
     },
   },
   {
+    name: 'OpenTelemetry, RabbitMQ',
+    source: `${OTEL}/semantic-conventions/blob/main/docs/messaging/rabbitmq.md`,
+    keys: { routingKey: ['messaging.rabbitmq.destination.routing_key', 'messaging.rabbitmq.routing_key'] },
+  },
+  {
+    name: 'OpenTelemetry, Pub/Sub and Service Bus',
+    source: `${OTEL}/semantic-conventions/tree/main/docs/messaging`,
+    keys: {
+      deliveryCount: [
+        'gcp.pubsub.message.delivery_attempt',
+        'messaging.gcp_pubsub.message.delivery_attempt',
+        'azure.servicebus.message.delivery_count',
+        'messaging.servicebus.message.delivery_count',
+      ],
+    },
+  },
+  {
     name: 'Generative AI and MCP',
     source: `${OTEL}/semantic-conventions/tree/main/docs/gen-ai`,
     keys: {
@@ -187,6 +204,19 @@ const JAVA: readonly Dialect[] = [
       events: { acquired: 'acquired', commit: 'commit', rollback: 'rollback' },
       recordsFailures: true,
     },
+  },
+  {
+    name: 'Spring Kafka',
+    source:
+      'https://github.com/spring-projects/spring-kafka/blob/c7828053a/spring-kafka/src/main/java/org/springframework/kafka/support/micrometer/KafkaListenerObservation.java',
+    isRecent: true,
+    keys: { queue: ['messaging.source.name'], partition: ['messaging.kafka.source.partition'] },
+  },
+  {
+    name: 'Brave, Kafka and RabbitMQ',
+    source: 'https://github.com/openzipkin/brave/tree/master/instrumentation',
+    isRecent: true,
+    keys: { queue: ['kafka.topic', 'rabbit.queue'], routingKey: ['rabbit.routing_key'] },
   },
   {
     name: 'Java agent, JDBC',
@@ -374,6 +404,8 @@ const NODE: readonly Dialect[] = [
       jobOperation: ['bullmq.queue.operation'],
       queue: ['bullmq.queue.name'],
       task: ['bullmq.job.name'],
+      // A worker records it after the run, which it then includes.
+      deliveryCount: ['bullmq.job.attempts.made', 'bullmq.job.attempts_made'],
     },
     markers: ['bullmq.worker.id'],
     systems: ['bullmq'],
@@ -381,6 +413,8 @@ const NODE: readonly Dialect[] = [
       // Only version 6 adds an exception to `job failed`.
       events: { 'job failed': 'failed', exception: 'failed', 'job completed': 'completed' },
       reasonField: 'bullmq.job.failed.reason',
+      suspendsJobs: true,
+      broker: 'bullmq',
       failsSilently: 'consumer',
     },
   },
@@ -390,8 +424,17 @@ const PYTHON: readonly Dialect[] = [
   {
     name: 'Celery',
     source: `${PYTHON_CONTRIB}-celery`,
-    keys: { state: ['celery.state'], thrownMessage: ['celery.retry.reason'], task: ['celery.task_name'] },
-    traits: { states: { RETRY: 'failed', FAILURE: 'failed', SUCCESS: 'completed' }, failsSilently: 'consumer' },
+    keys: {
+      state: ['celery.state'],
+      thrownMessage: ['celery.retry.reason'],
+      task: ['celery.task_name'],
+      retryCount: ['celery.retries'],
+    },
+    traits: {
+      broker: 'celery',
+      states: { RETRY: 'failed', FAILURE: 'failed', SUCCESS: 'completed' },
+      failsSilently: 'consumer',
+    },
   },
   {
     name: 'ASGI',

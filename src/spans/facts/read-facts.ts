@@ -1,12 +1,13 @@
 /** Turns a span into its facts, once. */
 import { createHiddenField } from '../../base/structures/hidden-field';
 import { DRIVER_SKIP } from '../error-patterns';
-import type { Span } from '../span';
+import type { Link, Span } from '../span';
 import type { NameRule } from './dialect';
 import { BATCH_OPERATION, DIALECTS } from './dialects';
-import { readAddress, readAgent, readDatabase, readHttp, readMessage, readPeer, readRpc } from './read-operation';
+import { readMessage } from './read-message';
+import { readAddress, readAgent, readDatabase, readHttp, readPeer, readRpc } from './read-operation';
 import { readError, readResult } from './read-result';
-import type { DatabaseFacts, Part, SpanFacts } from './span-facts';
+import type { DatabaseFacts, MessageFacts, Part, SpanFacts } from './span-facts';
 import { FIELD, textAt, vocabularyOf } from './vocabulary';
 import type { Fields, Vocabulary } from './vocabulary';
 
@@ -61,6 +62,7 @@ export function readFacts(span: Span, vocabulary = CURRENT): SpanFacts {
     scope: textAt(fields, FIELD.scope) ?? '',
     isCleanup: name.isCleanup,
     isBatch: batchSize === undefined ? isBatch : batchSize !== '1',
+    batchSize: /^[1-9]\d{0,8}$/.test(batchSize ?? '') ? Number(batchSize) : undefined,
     isNodeFramework: traits.isNodeFramework === true,
     endsWithConnection: traits.endsWithConnection === true && span.kind === 'internal',
   };
@@ -70,6 +72,18 @@ export function readFacts(span: Span, vocabulary = CURRENT): SpanFacts {
 export function readIsEnqueue(span: Span): boolean {
   if (span.kind !== 'client') return span.kind === 'producer';
   return readMessage(span, CURRENT.fieldsOf(span))?.isEnqueue === true;
+}
+
+/** Returns what a link of a consumer records about its message. The consumer's span has what all its messages share. */
+export function linkedMessageFacts({ attributes }: Link, consumer: Span): MessageFacts | undefined {
+  const own = factsOf(consumer).message;
+  const shared = own && { ...own, id: undefined, isOffset: false, deliveryCount: undefined };
+  if (attributes === undefined) return shared;
+  const fieldsOfLink = CURRENT.fieldsOf({ ...consumer, attributes });
+  const hasId = (fieldsOfLink.values[FIELD.messageId] ?? fieldsOfLink.values[FIELD.offset]) !== undefined;
+  const joined = { ...consumer, attributes: { ...consumer.attributes, ...attributes } };
+  const facts = readMessage(joined, CURRENT.fieldsOf(joined));
+  return hasId ? facts : facts && { ...facts, id: undefined, isOffset: false };
 }
 
 function partOf(span: Span, fields: Fields, db: DatabaseFacts | undefined, vocabulary: Vocabulary): Part | undefined {

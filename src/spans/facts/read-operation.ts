@@ -2,25 +2,12 @@
 import type { Span } from '../span';
 import { hostOf, urlPath, withoutUser } from '../urls';
 import type { Traits } from './dialect';
-import { SETTLEMENT } from './dialects';
-import type { AgentFacts, DatabaseFacts, HttpFacts, MessageFacts, RpcFacts, TransactionEnd } from './span-facts';
+import type { AgentFacts, DatabaseFacts, HttpFacts, RpcFacts, TransactionEnd } from './span-facts';
 import { FIELD, textAt } from './vocabulary';
 import type { Fields } from './vocabulary';
 
 /** The fields that may hold the path of a request, most specific first. */
 const PATH_FIELDS = [FIELD.path, FIELD.target, FIELD.url, FIELD.otherPath];
-const SUBSCRIBER_FIELDS = [FIELD.destination, FIELD.partition, FIELD.group, FIELD.subscription];
-const MESSAGE_FIELDS = [
-  ...SUBSCRIBER_FIELDS,
-  FIELD.queueSystem,
-  FIELD.queueOperation,
-  FIELD.jobOperation,
-  FIELD.messageId,
-  FIELD.taskId,
-  FIELD.task,
-  FIELD.queue,
-];
-const SEND = /^(?:send|publish|create)$/;
 const ADDRESS_QUERY = /(?:[?#;](?=[\w.-]{1,100}=)|\?(?=\w)(?<=\/[^\s?]{0,500}\?))\S*/g;
 const NO_TRANSACTION_ENDS: readonly TransactionEnd[] = [];
 
@@ -81,39 +68,6 @@ export function readDatabase({ notes }: Span, fields: Fields): DatabaseFacts | u
     acquiredAt,
     transactionEnds: ends ?? NO_TRANSACTION_ENDS,
   };
-}
-
-export function readMessage({ kind }: Span, fields: Fields): MessageFacts | undefined {
-  const [system, operation] = [textAt(fields, FIELD.queueSystem), textAt(fields, FIELD.queueOperation)];
-  const isEnqueue =
-    kind === 'producer' ||
-    (kind === 'client' && (system === undefined ? isCloudSend(fields) : SEND.test(operation ?? 'send')));
-  if (!isEnqueue && !hasAny(fields, MESSAGE_FIELDS)) return undefined;
-  const offset = fields.values[FIELD.partition] === undefined ? undefined : textAt(fields, FIELD.offset);
-  return {
-    system,
-    destination: textAt(fields, FIELD.destination),
-    operation,
-    id: textAt(fields, FIELD.messageId) ?? (offset === undefined ? undefined : `offset ${offset}`),
-    queue: textAt(fields, FIELD.queue) ?? textAt(fields, FIELD.destination),
-    task: textAt(fields, FIELD.task),
-    taskId: textAt(fields, FIELD.taskId),
-    subscriber: SUBSCRIBER_FIELDS.map((field) => textAt(fields, field))
-      .join('\n')
-      .trimEnd(),
-    isEnqueue,
-    isSettlement: SETTLEMENT.test(operation ?? textAt(fields, FIELD.jobOperation) ?? ''),
-  };
-}
-
-function hasAny({ values }: Fields, wanted: readonly number[]): boolean {
-  for (const field of wanted) if (values[field] !== undefined) return true;
-  return false;
-}
-
-function isCloudSend(fields: Fields): boolean {
-  const { sends } = fields.dialects.traits;
-  return sends?.test(textAt(fields, FIELD.cloudOperation) ?? textAt(fields, FIELD.rpcMethod) ?? '') === true;
 }
 
 export function readAgent(fields: Fields): AgentFacts | undefined {

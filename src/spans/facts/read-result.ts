@@ -108,6 +108,12 @@ function endingOf(span: Span, fields: Fields): { hasFailed: boolean; reason?: st
   return { hasFailed: events![last.text] === 'failed', reason: firstIn(span.notes, (each) => each[reasonField]) };
 }
 
+/** Returns whether a job only waits for its next step. */
+export function isSuspendedJob(span: Span, fields: Fields): boolean {
+  const { suspendsJobs } = fields.dialects.traits;
+  return suspendsJobs === true && span.kind === 'consumer' && endingOf(span, fields) === undefined;
+}
+
 /** Returns the error of a span. `allLogs` are the log records that refer to it. */
 export function readError(span: Span, result: Result, allLogs: readonly SpanNote[] = []): SpanError {
   if (result.isOk) return { type: undefined, message: undefined, detail: undefined, status: undefined };

@@ -35,6 +35,8 @@ export interface SpanFacts {
   readonly isCleanup: boolean;
   /** The name or a count says that the span handles several messages or documents. */
   readonly isBatch: boolean;
+  /** The recorded number of its messages. */
+  readonly batchSize: number | undefined;
   /** A framework of Node.js recorded the span. */
   readonly isNodeFramework: boolean;
   /** The span ends when the connection closes, even if its handler continues. */
@@ -154,22 +156,33 @@ export interface TransactionEnd {
 
 export interface MessageFacts {
   readonly system: string | undefined;
+  /** The system, or else the library that has the queue. */
+  readonly broker: string | undefined;
+  /** The task, or else the routing key without its IDs, or else the destination. */
+  readonly name: string | undefined;
   readonly destination: string | undefined;
+  readonly routingKey: string | undefined;
+  readonly partition: string | undefined;
   /** `send`, `receive`, `process`, `settle`, or an older name. */
   readonly operation: string | undefined;
   /** The ID of a message or a job, or else its offset. */
   readonly id: string | undefined;
+  readonly isOffset: boolean;
   /** The names by which a program registers its handler. */
   readonly queue: string | undefined;
   readonly task: string | undefined;
   /** The ID of a task of a workflow. */
   readonly taskId: string | undefined;
-  /** A text that is equal for the spans of one subscriber and partition. */
-  readonly subscriber: string;
+  /** The consumer group or the subscription. */
+  readonly group: string | undefined;
+  /** The number of this delivery, from 1, if the library records it. */
+  readonly deliveryCount: number | undefined;
   /** The children of the span consume the message later, and do not respond to the sender. */
   readonly isEnqueue: boolean;
   /** The span reports the outcome of a message to its queue. */
   readonly isSettlement: boolean;
+  /** The job waits for its next step, and then runs again. */
+  readonly isSuspended: boolean;
 }
 
 export interface AgentFacts {

@@ -8,6 +8,7 @@ import type { RecordedFrames } from '../source-location';
 import type { SpanLimit } from './limits';
 import type { OverlapLine } from './overlaps';
 import type { Together } from './together';
+import type { MessageRepeat, QueueMessage } from '../queues/queue-message';
 
 export interface EventKeys {
   /** The `spanKeyOf` of each span. */
@@ -51,6 +52,8 @@ export interface Explanation extends Timing {
   readonly errorOfSpan: Int32Array;
   /** The inferred lanes that have only the messages of spans with the flag `duplicate`. */
   readonly duplicateLanes: readonly number[];
+  /** The messages that pass through a broker or a job queue, in order of their first span. */
+  readonly messages: readonly QueueMessage[];
   /** Most important first. */
   readonly findings: readonly Finding[];
   readonly comparison?: TimeComparison | undefined;
@@ -382,6 +385,8 @@ interface FindingBase extends Named {
   readonly callee?: string | undefined;
   /** The operations that several executions of one request ran, most severe first. */
   readonly operations?: readonly RepeatedOperation[] | undefined;
+  /** Set if the spans are the deliveries or the publishes of one message. */
+  readonly queued?: MessageRepeat | undefined;
   /** True for a successful retry with one write or a neutral verdict, and for the failures and delays of its attempts. */
   readonly isRecovered?: boolean;
 }
@@ -499,8 +504,7 @@ export interface LateFinding extends FindingBase {
 /** Executions of one request or message that took effect, none late. `us` is the duration of all but the first. */
 export interface DuplicateFinding extends FindingBase {
   readonly kind: 'duplicate';
-  /** The ID of the message, if the spans are consumers. */
-  readonly messageId: string | undefined;
+  readonly messageId?: undefined;
   /** A write that each execution has. */
   readonly write: Write | undefined;
 }
@@ -536,8 +540,8 @@ export interface RetryFinding extends FindingBase {
   /** The error of the first attempt, and its fault. */
   readonly error: SpanError;
   readonly fault: KnownFault | undefined;
-  /** Set if the attempts are the deliveries of a message. */
-  readonly delivery?: { readonly messageId: string | undefined; readonly successes: number } | undefined;
+  /** Set if the attempts are the deliveries of a message. There is only one if the others have no span. */
+  readonly delivery?: { readonly messageId?: undefined; readonly successes: number } | undefined;
   /** True if the attempts are the runs of a handler, and not the calls to it. */
   readonly isRerun?: boolean;
   readonly single?: SingleWrite | undefined;

@@ -42,6 +42,7 @@ export function* focusOn(explanation: Explanation, span: number): Generator<void
     ...(whole.keys && { keys: whole.keys }),
     errors: whole.errors,
     errorOfSpan: whole.errorOfSpan,
+    messages: whole.messages,
     duplicateLanes: whole.duplicateLanes,
     path,
     time,

@@ -34,6 +34,8 @@ import { operationName, operationText } from './operation';
 import { shortReason } from './short-reason';
 import { unfinishedSpans } from './unfinished';
 import { limitTexts } from './limits';
+import { batchText, deliveredText, evidenceSentences, timesText } from '../queues/repeat-text';
+import type { MessageRepeat } from '../queues/queue-message';
 
 /** A finding as a sentence around the name of its spans. */
 export interface FindingPhrase {
@@ -238,7 +240,7 @@ export function hasOnlyStatus({ type, message, status }: SpanError): boolean {
 }
 
 export function findingPhrase(recorded: Finding): FindingPhrase {
-  const finding = { ...recorded, service: recorded.lane ?? recorded.service };
+  const finding = withoutMessageLabel({ ...recorded, service: recorded.lane ?? recorded.service });
   const { service, name, caller = service, spans } = finding;
   const duration = formatDuration(finding.us);
   const times = `${grouped(spans.length)} times`;
@@ -399,12 +401,12 @@ function successText({ isSuccessAssumed }: Finding): string {
 }
 
 function duplicatePhrase(finding: DuplicateFinding): FindingPhrase {
-  const { service, spans, messageId, write, operations = [] } = finding;
+  const { service, spans, queued, write, operations = [] } = finding;
   const times = timesText(spans.length);
   const runs = spans.length === 2 ? 'Both runs' : 'All runs';
-  const request = messageId === undefined ? '' : ` for the message ${quote(messageId)}`;
+  const ran = ` ${times}${queued === undefined ? '.' : duplicateMessageText(queued, spans.length)}`;
   const phrase = { before: `${service} ran `, subject: shownName(finding) || UNNAMED_OPERATION };
-  if (operations.length > 0) return withOperations({ ...phrase, after: ` ${times}${request}.` }, operations);
+  if (operations.length > 0) return withOperations({ ...phrase, after: ran }, operations);
   const evidence =
     write === undefined
       ? successText(finding)
@@ -413,13 +415,38 @@ function duplicatePhrase(finding: DuplicateFinding): FindingPhrase {
         : `${sentText(write)} ${writeName(write)}. In at least one, ${DOUBT_TEXT[write.doubt]}. That outcome is unknown`;
   return {
     ...phrase,
-    after: ` ${times}${request}. ${runs} ${evidence}.`,
+    after: `${ran} ${runs} ${evidence}.`,
     verdict: TWICE,
   };
 }
 
-function timesText(count: number): string {
-  return count === 2 ? 'twice' : `${grouped(count)} times`;
+function duplicateMessageText(queued: MessageRepeat, runs: number): string {
+  const { published, delivered } = queued;
+  const counts = [
+    ...(published > 1 ? [`published ${timesText(published)}`] : []),
+    ...(delivered > runs && !queued.isOncePerPublish ? [`delivered ${timesText(delivered)}`] : []),
+  ];
+  const which = counts.length === 0 ? '' : `, which was ${counts.join(' and ')}`;
+  return [` for the ${messageText(queued)}${batchText(queued)}${which}.`, ...repeatSentences(queued)].join(' ');
+}
+
+function messageText({ name, id }: MessageRepeat): string {
+  return `message ${shortName(name)}${id === undefined ? '' : ` ${quote(id)}`}`;
+}
+
+/** Returns the sentences that say why a message was repeated, and what its counts rest on. */
+function repeatSentences(queued: MessageRepeat): string[] {
+  const { failure } = queued;
+  if (failure === undefined) return evidenceSentences(queued);
+  const reason = errorQuotation(failure.error);
+  const cause = `Between the publishes, ${shownName(failure) || UNNAMED_OPERATION} failed${reason ? `: ${reason}` : ''}.`;
+  return [cause, ...evidenceSentences(queued)];
+}
+
+/** The label of a consumer has the name of its message, which the sentence has too. */
+function withoutMessageLabel<F extends Finding>(finding: F): F {
+  const { queued, label } = finding;
+  return queued !== undefined && label?.includes(queued.name) === true ? { ...finding, label: undefined } : finding;
 }
 
 /** Returns the verdict on an operation with its count: `written 3 times`. */
@@ -489,7 +516,8 @@ function writePhrase({ service, names, request, doubt, hasCommit }: WriteFinding
 function retryPhrase(finding: RetryFinding): FindingPhrase {
   const hasOnePeer = finding.attempts[0]!.peer === undefined;
   const target = targetName(hasOnePeer ? finding : { ...finding, callee: undefined });
-  const { service, caller = service, spans, us, ok, isProven, delivery } = finding;
+  const { service, caller = service, spans, us, ok, isProven, delivery, queued } = finding;
+  if (queued !== undefined && delivery === undefined) return republishedPhrase(service, queued);
   const count = `${grouped(spans.length)} times`;
   const repeats = isProven
     ? count
@@ -499,7 +527,7 @@ function retryPhrase(finding: RetryFinding): FindingPhrase {
   const words = finding.isRerun === true ? RERUN_WORDS : CALL_WORDS;
   const { verb, noun } = isProven ? { verb: 'tried', noun: 'attempt' } : words;
   const outcome = ok ? `The last ${noun} ${successText(finding)}.` : `No ${noun} ${words.success}.`;
-  const first = attemptSentences(finding.attempts, delivery === undefined ? noun : 'delivery');
+  const first = attemptSentences(finding.attempts, delivery === undefined ? noun : 'delivery', queued?.numbers);
   const { single } = finding;
   const lead = single?.isComplete === true ? { verdict: { text: singleWriteText(single), isWarning: false } } : {};
   const written = single?.isComplete === false ? [singleWriteText(single)] : [];
@@ -510,15 +538,17 @@ function retryPhrase(finding: RetryFinding): FindingPhrase {
     const name = qualifiedName({ service: inner.callee ?? '', name: shownName(inner) });
     return `${inner.caller ?? inner.lane ?? inner.service} also retried ${name}, which makes ${grouped(inner.spans.length)} attempts${product}.`;
   });
-  if (delivery !== undefined) {
-    const message = delivery.messageId === undefined ? 'A message' : `The message ${quote(delivery.messageId)}`;
-    const failure = delivery.successes > 0 ? 'The last delivery did not succeed.' : 'No delivery succeeded.';
-    const last = ok ? `The last delivery ${successText(finding)}.` : failure;
+  if (delivery !== undefined && queued !== undefined) {
+    const hasAllSpans = queued.delivered === spans.length;
+    const failure =
+      delivery.successes > 0 || !hasAllSpans ? 'The last delivery did not succeed.' : 'No delivery succeeded.';
+    const last =
+      queued.numbers.at(-1) !== queued.delivered ? [] : [ok ? `The last delivery ${successText(finding)}.` : failure];
     return {
       ...lead,
-      before: `${message} was delivered ${timesText(spans.length)} to `,
+      before: `The ${messageText(queued)} ${deliveredText(queued)} `,
       subject: qualifiedName(finding),
-      after: ['.', ...nested, last, ...written, ...first].join(' '),
+      after: [`${batchText(queued)}.`, ...repeatSentences(queued), ...nested, ...last, ...written, ...first].join(' '),
     };
   }
   return {
@@ -529,12 +559,18 @@ function retryPhrase(finding: RetryFinding): FindingPhrase {
   };
 }
 
+function republishedPhrase(service: string, queued: MessageRepeat): FindingPhrase {
+  const id = queued.id === undefined ? '' : ` with the ID ${quote(queued.id)}`;
+  const after = [` ${timesText(queued.published)}${id}.`, ...repeatSentences(queued)].join(' ');
+  return { before: `${service} published the message `, subject: shortName(queued.name), after };
+}
+
 /** States the peer and the result of each attempt. Consecutive attempts that agree share a sentence. */
-function attemptSentences(attempts: readonly Attempt[], noun: string): string[] {
+function attemptSentences(attempts: readonly Attempt[], noun: string, numbers?: readonly number[]): string[] {
   const [{ peer: firstPeer, result: firstResult, error }] = attempts as [Attempt];
   const rest = attempts.slice(1);
   // The sentence before these states the last success.
-  if (firstPeer === undefined && rest.every(({ result }) => result === 'succeeded')) {
+  if (firstPeer === undefined && (numbers?.[0] ?? 1) === 1 && rest.every(({ result }) => result === 'succeeded')) {
     if (errorQuotation(error) !== undefined) return [`First error: ${errorQuotation(error)}.`];
     if (firstResult !== 'no-response') return [];
   }
@@ -543,8 +579,9 @@ function attemptSentences(attempts: readonly Attempt[], noun: string): string[] 
     const { peer, result } = attempt;
     if (peer === undefined && result === 'succeeded' && n === attempts.length - 1) break;
     const text = `${peer === undefined ? '' : ` to ${shortName(peer)}`}: ${attemptResult(attempt)}.`;
-    if (runs.at(-1)?.text === text) runs.at(-1)!.to = n + 1;
-    else runs.push({ from: n + 1, to: n + 1, text });
+    const number = numbers?.[n] ?? n + 1;
+    if (runs.at(-1)?.text === text && runs.at(-1)!.to === number - 1) runs.at(-1)!.to = number;
+    else runs.push({ from: number, to: number, text });
   }
   const one = noun[0]!.toUpperCase() + noun.slice(1);
   const many = one.replace(/y$/, 'ie');
