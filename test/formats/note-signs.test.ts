@@ -24,7 +24,8 @@ const PARTICIPANTS = ['participant a', 'participant b', 'participant c'];
 const mermaid = (...lines: string[]) => open(['sequenceDiagram', ...PARTICIPANTS, ...lines].join('\n'));
 const plantuml = (...lines: string[]) => open(['@startuml', ...PARTICIPANTS, ...lines, "' -", '@enduml'].join('\n'));
 const indicesOf = (trace: Trace): number[] => Array.from({ length: trace.length }, (_, event) => event);
-const warningsOf = ({ problems }: TraceReader): string[] => problems.map(({ line, message }) => `${line}: ${message}`);
+const warningsOf = ({ problems }: TraceReader): string[] =>
+  problems.filter(({ severity }) => severity !== 'hint').map(({ line, message }) => `${line}: ${message}`);
 const lineAt = (trace: Trace, event: number): string => {
   const lines = authoredLinesOf(trace)!;
   return lines[lineIndexOf(lines, event)]!.paragraphs.join(' ');
@@ -165,8 +166,8 @@ test.each([
   [['Note over a: crashed', 'b->>c: x', 'a->>b: y', 'Note over a: restarted'], 'a sends a message at line 7'],
   [['Note over a: Crashed', 'Note over a: Running', 'b->>a: x'], 'a receives a message at line 7; end its arrow in'],
   [['Note over a: crashed for 2 s', 'b->>a: x', 'Note over a: restarted'], 'a receives a message at line 6'],
-  [['Note over a: paused', 'b->>a: x'], 'write the note “resumed” before it'],
-  [['Note over a: paused for 40 s', 'b->>a: x', 'Note over a: resumed'], 'a receives a message at line 6'],
+  [['Note over a: paused', 'b->>a: x'], 'write the note “resumed” where the pause ends'],
+  [['Note over a: paused', 'b->>a: x', 'a->>b: y', 'Note over a: resumed'], 'a sends a message at line 7'],
   [['Note over a: paused', 'a->>b: y'], 'write the note “resumed”'],
   [['Note over a,b: crashed'], 'needs a note on one participant'],
   [['Note over a,c: network partition: a | b', 'a->>b: x'], 'the message at line 6 crosses the partition'],
@@ -177,6 +178,41 @@ test.each([
   expect(warningsOf(reader)[0]).toContain(reason);
   expect(eventsOf(reader)).toEqual(lines.flatMap(plainEventsOf));
 });
+
+test.each(['paused', 'paused for 40 s'])('messages wait for a node that is %s until it resumes', (pause) => {
+  const lines = [`Note over a: ${pause}`, 'b->>a: x', 'b->>c: y', 'c->>a: z', 'Note over a: resumed', 'a->>b: w'];
+  const reader = mermaid(...lines);
+  const waits = ['b send x', 'b send y', 'c deliver y', 'c send z', 'a resume', 'a deliver x', 'a deliver z'];
+  expect(warningsOf(reader)).toEqual([]);
+  expect(eventsOf(reader).slice(-9)).toEqual([...waits, 'a send w', 'b deliver w']);
+  // A link counts the written events, in which “x” is the first arrival.
+  const { trace } = reader;
+  expect(labelOf(trace, find(trace, { kind: 'deliver', nth: 1 }))).toBe('x');
+  const picture = [...writeSvg(trace, recordingStoryOptions(trace, 'sequence'))].join('');
+  expect(picture.match(/>\(waits until/g)).toHaveLength(2);
+});
+
+test.each([
+  ['paused 50s', 'paused for 50s'],
+  ['GC pause (50 s), no heartbeat', 'paused for 50 s, no heartbeat'],
+  ['пауза 50 с', 'paused for 50 с'],
+  ['crashes', 'crashed'],
+  ['violation: paid twice', '[violation] paid twice'],
+  ['partition: a | b', 'network partition: a | b'],
+  ['writes x = 1', 'stores x = 1'],
+  ['clock = 10:00:05', 'clock: 10:00:05'],
+])('the note “%s” gets a hint whose fix gives it a sign', (text, suggestion) => {
+  const line = `  Note over a: ${text}`;
+  const [hint, ...others] = mermaid(line).problems;
+  expect([hint, others]).toMatchObject([{ severity: 'hint', line: 5, suggestion }, []]);
+  const fixed = mermaid(line.slice(0, hint!.column - 1) + suggestion + line.slice(hint!.endColumn - 1));
+  expect([fixed.problems, kindOf(fixed.trace, 0) === 'note']).toEqual([[], false]);
+});
+
+test.each(['crash report is sent', 'pause the rollout', 'partition key', 'downloads 5 files', 'clock skew', 'paused'])(
+  'the note “%s” gets no hint',
+  (text) => expect(mermaid(`Note over a: ${text}`).problems).toEqual([]),
+);
 
 test('a lost arrow contradicts no crash', () => {
   expectEvents(mermaid('Note over a: crashed', 'b-xa: x'), ['a crash', 'b send x', 'a lose x']);

@@ -43,6 +43,12 @@ describe('a note with a value', () => {
     ['корзина = молоко, яйца', { корзина: 'молоко, яйца' }],
     ['cart = milk, eggs (v2), crashed', { cart: { value: 'milk, eggs', version: 'v2' } }],
     ['x = 1, crashed', { x: '1' }],
+    ['x = 2, and replies', { x: '2' }],
+    ['x = 2, replies to b', { x: '2' }],
+    ['x = tea, then replies', { x: 'tea' }],
+    ['x = чай, и отвечает', { x: 'чай' }],
+    ['ids = 1, 2, 3', { ids: '1, 2, 3' }],
+    ['cart = milk, eggs, and tea', { cart: 'milk, eggs, and tea' }],
     ['x = 1,<br/>replies', { x: '1' }],
     ['x = 1, y = 2', { x: '1' }],
     ['x = “1, crashed”, replies', { x: '1, crashed' }],
@@ -68,7 +74,8 @@ describe('a note with a value', () => {
     ...['restores x = 1', 'then<br/>stores x = 1'],
   ])('%j stays plain', (text) => {
     const { trace, problems } = note(text);
-    expect([kindsOf(trace), hasNoteSigns(trace), problems]).toEqual([['note'], false, []]);
+    const warnings = problems.filter(({ severity }) => severity !== 'hint');
+    expect([kindsOf(trace), hasNoteSigns(trace), warnings]).toEqual([['note'], false, []]);
   });
 
   test('survives an export whole, with the title of its diagram', () => {
@@ -138,7 +145,10 @@ describe('the comment of a step', () => {
       ...['%% Step: private', '%% step:', 'Note over a: z'],
     );
     const text = 'First and #59; <br/> %%{init: {';
-    expect([problems, captionsOf(trace)]).toEqual([[], [text, 'b sends “y” to a.', 'Note on a: “z”']]);
+    expect([problems, captionsOf(trace)]).toMatchObject([
+      [{ severity: 'hint', suggestion: 'step:' }],
+      [text, 'b sends “y” to a.', 'Note on a: “z”'],
+    ]);
     expect(kindsOf(trace)).toEqual(['send', 'deliver', 'send', 'deliver', 'note']);
     const exported = writeAll(formatById('mermaid')!, trace);
     expect(exported).not.toMatch(/private|%%\{/);

@@ -132,11 +132,11 @@ function historiesByRole(
   const { nodes, regions = {}, clocks, show } = trace.header;
   const groups = new Map<string, number[]>();
   nodes.forEach(({ id, role }, node) => {
-    const region = Object.values(regions).findIndex((names) => names.includes(id));
+    const boxes = [regions, show?.groups ?? {}].map((all) => Object.values(all).findIndex((ids) => ids.includes(id)));
     // Each client has its own colour.
     const isClient = role === 'client' || show?.clients?.includes(id) === true;
     if (!isClient && show?.firstLanes?.includes(id) !== true)
-      addTo(groups, JSON.stringify([role, region, clocks?.[id]]), node);
+      addTo(groups, JSON.stringify([role, boxes, clocks?.[id]]), node);
   });
   const candidates = [...groups.values()].filter((group) => group.length > 1);
   if (candidates.length === 0) return [];

@@ -14,6 +14,7 @@ import { createMermaidNumbering, createPlantUmlNumbering } from './numbering';
 import { createPlantUmlInterpreter, parsePlantUml } from './plantuml';
 import { createSequenceBuilder } from './sequence';
 import type { SourceLine } from './sequence';
+import { nearSigns } from './signs/near-signs';
 
 interface Dialect extends Grammar {
   readonly source: string;
@@ -109,6 +110,9 @@ function readSequence(dialect: Dialect, options: ReadOptions): TraceReader {
     const declarations = yield* checkStatements(diagram, dialect, context);
     reportBlocks(diagram, context);
     yield* reportContradictions(selected, declarations, dialect, context);
+    const [first = 0, last = 0] = [diagram.statements[0]?.number, diagram.statements.at(-1)?.number];
+    const written = lines.filter(({ number }) => number >= first && number <= last);
+    for (const hint of nearSigns(written, declarations.lanes)) context.problems.add(hint);
     const isWhole = options.isWhole === true && diagram.hasWhole;
     const partAt = diagramParts(lines, found.length > 0 ? found : [lines]);
     const buildTrace = createTraceFactory(offers, dialect, context, partAt);

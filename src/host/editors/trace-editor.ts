@@ -6,7 +6,9 @@ import { Disposable, commands, languages, window } from 'vscode';
 import type { CustomDocument, CustomReadonlyEditorProvider, ExtensionContext, Uri } from 'vscode';
 import { traceReference } from '../../trace/file-parts';
 import { nameOf } from '../files';
-import { DIAGNOSTIC_SOURCE } from '../documents/diagnostics';
+import type { Problem } from '../../base/problem';
+import { DIAGRAM_FILES } from '../language/story-completion';
+import { DIAGNOSTIC_SOURCE, QUICK_FIX_KINDS, quickFixes } from '../documents/diagnostics';
 import type { Host } from '../host';
 import { notifyIfLong } from '../notify-if-long';
 import type { LoadRecording } from '../notes/pictures/recording-run';
@@ -53,6 +55,13 @@ export function registerTraceEditors(
   const diagnostics = languages.createDiagnosticCollection(DIAGNOSTIC_SOURCE);
   const documents = new Set<TraceDocument>();
   const read = newSignal<Uri>();
+  /** The latest problems of each open file, for their quick fixes. */
+  const reported = new Map<string, readonly Problem[]>();
+  const fixes = languages.registerCodeActionsProvider(
+    DIAGRAM_FILES,
+    quickFixes(({ uri }) => reported.get(uri.toString()) ?? []),
+    { providedCodeActionKinds: QUICK_FIX_KINDS },
+  );
 
   const sourceOf = (uri: Uri): Omit<TraceSource, 'promptLayout' | 'onLoadStart' | 'onRead'> => ({
     path: uri.path,
@@ -65,7 +74,12 @@ export function registerTraceEditors(
   });
 
   const open = (uri: Uri): TraceDocument => {
-    const reportProblems = problemReporter(uri, diagnostics);
+    const showProblems = problemReporter(uri, diagnostics);
+    const reportProblems = (problems: readonly Problem[]): void => {
+      if (problems.length === 0) reported.delete(uri.toString());
+      else reported.set(uri.toString(), problems);
+      showProblems(problems);
+    };
     const shownLast = host.fileViews.traceOf(uri);
     const source = sourceOf(uri);
     const trace = openTrace({
@@ -143,7 +157,7 @@ export function registerTraceEditors(
         onRead: () => {},
       }),
     find: (uri) => [...documents].find((document) => document.uri.toString() === uri.toString())?.trace,
-    dispose: () => Disposable.from(diagnostics, ...registered).dispose(),
+    dispose: () => Disposable.from(diagnostics, fixes, ...registered).dispose(),
   };
 }
 

@@ -2,7 +2,7 @@
 import { CompletionItem, CompletionItemKind, Range, SnippetString, languages } from 'vscode';
 import type { Disposable, Position, TextDocument } from 'vscode';
 
-const DIAGRAM_FILES = [{ pattern: '**/*.{mmd,mermaid,puml,plantuml}' }, { language: 'markdown' }];
+export const DIAGRAM_FILES = [{ pattern: '**/*.{mmd,mermaid,puml,plantuml}' }, { language: 'markdown' }];
 /** Spares other lines the loading of the readers. */
 const NOTE_START = /^[\s>]*note /i;
 

@@ -54,7 +54,8 @@ export function followStory(
     const { problemsOfStory, eventOfLine } = await import('./story-lines');
     const line = cursorLine(document);
     const problems = problemsOfStory(trace.run!, bytesOf(document));
-    halfTypedLine = document.isDirty && problems.some((each) => each.line === line) ? line : undefined;
+    halfTypedLine =
+      document.isDirty && problems.some((each) => each.line === line && each.severity !== 'hint') ? line : undefined;
     if (halfTypedLine !== undefined) return reportProblems(problems);
     trace.reload();
     await trace.settled();

@@ -1,6 +1,6 @@
 /** The caption of a message or a note of a Mermaid or PlantUML diagram. It has the author's names and whole texts. */
 import { isolateRtl } from '../../base/wording/bidi';
-import { branchesOf, endsOf } from '../authored';
+import { branchesOf, endsOf, isWaiting } from '../authored';
 import type { AuthoredBranch, AuthoredLine, AuthoredDestruction } from '../authored';
 import { KIND } from '../trace';
 import type { Columns, TraceNode } from '../trace';
@@ -41,6 +41,7 @@ function messageText(columns: Columns, nodes: readonly TraceNode[], line: Author
   if (isLate && kind[arrival] === KIND.lose) return `The arrow of ${text} from ${from} to ${to} ends in a cross.`;
   if (isLate) return `${to} receives ${text} from ${from}.`;
   if (kind[arrival] === KIND.lose) return `${from} sends ${text} to ${to}. The arrow ends in a cross.`;
+  if (isWaiting(columns, line)) return `${from} sends ${text} to ${to}. It waits, because ${to} is paused.`;
   if (from === to) return `${from} to itself: ${text}.`;
   return line.arrow!.head === 'both' ? `${from} and ${to} exchange ${text}.` : `${from} sends ${text} to ${to}.`;
 }

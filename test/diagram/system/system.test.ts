@@ -149,6 +149,25 @@ test('a region is a box too, unless a group has one of its nodes', () => {
   expect(groupsOf(`${regions}groups: { home: [replica-1] }\n`)).toEqual(['home', 'west']);
 });
 
+test('groups divide equal nodes', () => {
+  const replicas = Array.from({ length: 10 }, (_, k) => `replica-${k + 1}`);
+  const { groups, nodes } = systemOf(
+    'quorum-small',
+    () => `faultline: 1
+model: quorum-store
+params: { n: 10, w: 6, r: 5 }
+nodes: { client: [alice], replica: [${replicas.join()}] }
+groups: { east: [${replicas.slice(0, 6).join()}], west: [${replicas.slice(6).join()}] }
+workload: [{ at: 0ms, client: alice, op: put, args: { key: k, value: v } }]
+`,
+  );
+  const isEastern = (card: number): boolean => replicas.indexOf(nodes[card]!.id) < 6;
+  expect(groups.map(({ name, members }) => [name, [...new Set(members.map(isEastern))]])).toEqual([
+    ['east', [true]],
+    ['west', [false]],
+  ]);
+});
+
 test('a card is not on the diagonal between two nodes that send to it', () => {
   const system = systemOf('reads-go-back');
   const { cards } = layOutSystem(system, ESTIMATED_FONTS, LAPTOP)!;

@@ -2,7 +2,7 @@
 import type { TextFrame } from '../text-frame';
 import { laneIndexOf } from '../../structure/lane-list';
 import { positionOf } from '../../structure/positions';
-import { branchesOf, endsOf } from '../../../trace/authored';
+import { branchesOf, endsOf, isWaiting } from '../../../trace/authored';
 import type { AuthoredBranch, AuthoredLine } from '../../../trace/authored';
 import { KIND, labelOf } from '../../../trace/trace';
 import { endOfBlock, hasSlope, signStatements } from './authored-signs';
@@ -16,6 +16,7 @@ type EdgeWriter = (branch: AuthoredBranch, edge: Edge, line: AuthoredLine) => Bl
 const FRAMED: ReadonlySet<string> = new Set(['alt', 'opt', 'loop', 'par', 'critical', 'break']);
 /** A zero-width space. Without a text, Mermaid draws an arrow directly below the previous one. */
 const BLANK_LABEL = '\u200b';
+const WAITS = '(waits until the pause ends)';
 const DIVIDERS: ReadonlyMap<string, string> = new Map([
   ['alt', 'else'],
   ['par', 'and'],
@@ -43,7 +44,7 @@ export function authoredStatements(frame: TextFrame, isExport: boolean, hasSigns
     if (line !== undefined) {
       addDestructions(line, line.destroyedBefore);
       const written = statementOf(frame, line, lane, isExport);
-      for (const statement of hasSigns ? signed(frame, line, written) : [written]) add(line, statement);
+      for (const statement of hasSigns ? signed(frame, line, written, isExport) : [written]) add(line, statement);
       addDestructions(line, line.destroyedAfter);
     } else if (hasSigns && isImpliedEnd(event)) statements.push(endOfBlock(frame, event));
     else if (columns.kind[event] === KIND.begin) {
@@ -77,9 +78,11 @@ export function authoredStatements(frame: TextFrame, isExport: boolean, hasSigns
   }
 }
 
-function signed(frame: TextFrame, line: AuthoredLine, written: Arrow | Note): Statement[] {
+function signed(frame: TextFrame, line: AuthoredLine, written: Arrow | Note, isExport: boolean): Statement[] {
   if (written.is === 'note') return signStatements(frame, line, written);
   const [send] = endsOf(frame.scene.columns, line);
+  if (!isExport && isWaiting(frame.scene.columns, line))
+    return [{ ...written, events: [send], paragraphs: [...written.paragraphs, WAITS] }];
   return [send !== line.event && hasSlope(frame, send) ? { ...written, send, isSloped: true } : written];
 }
 

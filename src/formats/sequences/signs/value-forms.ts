@@ -40,6 +40,9 @@ const BARE_VALUE = String.raw`(?![\s=>,;])(?:${BRACKETS}|[^\n([{])+?(?!(?<=\S)\(
 const VALUE = String.raw`${QUOTED}|${BARE_VALUE}(?! *,(?!\n))`;
 const STORE = new RegExp(String.raw`^stores\s(${NAME})\s?=\s?(${VALUE})(?:\s\(([^()]+)\))?${END}`, 'iu');
 const NEXT_VALUE = new RegExp(String.raw`^(?:clock:|(?:stores\s)?(?:${NAME})\s?=)`, 'iu');
+const ENDS_IN_NUMBER = new RegExp(String.raw`=\s?${NUMBER}$`, 'u');
+const CLAUSE_START = /^(?:then|but|so|because|which|while|затем|потом|но|а|поэтому)\s/iu;
+const AND = /^(?:and|и)\s/iu;
 
 /** `text` has a line feed for each line break. `startsForm` tests for the other forms. */
 export function matchValue(text: string, startsForm: (text: string) => boolean): Match | undefined {
@@ -57,7 +60,8 @@ function matchStore(text: string, startsForm: (text: string) => boolean): Match 
   if (!/^stores\s/i.test(text)) return undefined;
   const next = [...text.matchAll(/,\s/g)].find(({ index }) => {
     const rest = text.slice(index + 2);
-    return (NEXT_VALUE.test(rest) || startsForm(rest)) && !isEnclosed(text.slice(0, index));
+    const before = text.slice(0, index);
+    return (NEXT_VALUE.test(rest) || startsForm(rest) || startsOwnText(before, rest)) && !isEnclosed(before);
   });
   const [whole, name = '', value = '', version] = STORE.exec(text.slice(0, next?.index).replace(/,$/, '')) ?? [];
   const form: StoreForm = {
@@ -67,6 +71,12 @@ function matchStore(text: string, startsForm: (text: string) => boolean): Match 
     version: version && words(version),
   };
   return whole === undefined || form.name === '' || form.value === '' ? undefined : { form, end: whole.length };
+}
+
+/** The author's own text is a further clause, or words after a number. “and” after several items ends a list instead. */
+function startsOwnText(before: string, rest: string): boolean {
+  if (ENDS_IN_NUMBER.test(before)) return /^\p{L}/u.test(rest);
+  return CLAUSE_START.test(rest) || (AND.test(rest) && !/,\s/.test(before));
 }
 
 /** Whether a text ends inside brackets or quotation marks. */
