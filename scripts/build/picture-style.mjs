@@ -20,6 +20,8 @@ const SHEETS = [
   'muted',
   'system',
 ];
+/** The sheets of shadow roots, by the class of their SVG element. */
+const SHADOW_SHEETS = { sequence: 'webview/ui/sequence/picture-styles.ts', foot: 'webview/ui/foot/foot-styles.ts' };
 const THEMES = { light: coloursOf('light'), dark: coloursOf('dark') };
 const VARIABLE_ALIASES = {
   '--vscode-charts-yellow': 'yellow',
@@ -32,8 +34,10 @@ const VARIABLE_ALIASES = {
 const mixes = new Map();
 
 const rules = SHEETS.flatMap((name) => rulesOf(readFileSync(join(root, `webview/diagram/styles/${name}.css`), 'utf8')));
-const sequenceSheet = /css`([^`]*)`/.exec(readFileSync(join(root, 'webview/ui/sequence/picture-styles.ts'), 'utf8'))[1];
-rules.push(...rulesOf(sequenceSheet.replaceAll('.sequence ', '.picture ')));
+for (const [scope, path] of Object.entries(SHADOW_SHEETS)) {
+  const sheet = /css`([^`]*)`/.exec(readFileSync(join(root, path), 'utf8'))[1];
+  rules.push(...rulesOf(sheet.replaceAll(`.${scope} `, '.picture ')));
+}
 const css = rules.map(([selectors, body]) => `${selectors.join(', ')} { ${replaceColours(body)} }`).join('\n');
 const variables = (theme) =>
   [

@@ -134,6 +134,18 @@ export function fitStory(options: FitOptions, maxPx = Infinity): Axis {
   return fitLabels(options, frame, maxPx);
 }
 
+/** Spaces the rows above a foot. Returns undefined if the story would then scroll, or omit a label that it has otherwise. */
+export function fitStoryAbove(footPx: number, options: FitOptions, maxPx: number): Axis | undefined {
+  const rowsPx = maxPx - footPx;
+  if (options.axis.moments!.all.length * MIN_ROW_PX > rowsPx) return undefined;
+  const axis = fitStory(options, rowsPx);
+  if (heightOf(axis) > rowsPx) return undefined;
+  const omittedIn = (rows: Axis): number =>
+    draw(options, rows, 'trial').misfits.filter(({ is }) => is !== 'on-lane').length;
+  const omitted = omittedIn(axis);
+  return omitted === 0 || omitted <= omittedIn(fitStory(options, maxPx)) ? axis : undefined;
+}
+
 /** Returns the marks and the arrows of a story, before its labels are placed. */
 export function frameOf(options: FitOptions): Frame {
   return draw(options, options.axis, 'none').frame;

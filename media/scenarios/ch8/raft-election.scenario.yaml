@@ -40,6 +40,7 @@ notes:
     text: A *quorum* is the minimum number of votes for a decision, usually more than half. s4 has three of five votes, which is a majority. It becomes the leader without waiting for the other two.
     highlight:
       phrase: three of five votes
+      events: [{ kind: deliver, type: RequestVoteReply, nth: 2 }]
       votes: [{ at: { kind: quorum, reached: true }, voters: [s3, s4, s5] }]
   - at: { kind: deliver, ignored: election is over }
     see: ch8/consensus#leader-election

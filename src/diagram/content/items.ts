@@ -6,13 +6,6 @@ export interface HuedBox extends Box {
   readonly hue: string;
 }
 
-/** An interval of a clock reading, in fractions of the card's width. */
-export interface IntervalBar {
-  readonly from: number;
-  readonly to: number;
-  readonly isEarlier: boolean;
-}
-
 /** A paragraph of a caption or a card. */
 export type Item =
   | {
@@ -25,5 +18,4 @@ export type Item =
       /** True for a reading of a physical clock, which follows a clock face. */
       readonly hasDial?: boolean;
     }
-  | { readonly boxes: readonly HuedBox[] }
-  | { readonly intervals: readonly IntervalBar[] };
+  | { readonly boxes: readonly HuedBox[] };

@@ -17,6 +17,7 @@ import { BREAK_HALF_PX } from '../strips/breaks';
 import { waitBefore, waitLabel } from '../content/waits';
 
 const TEXT_GAP_PX = 2;
+const BAND_HALF_PX = 7;
 /** The distance from the middle of a line of text to its baseline. */
 const BASELINE_PX = 4;
 
@@ -27,12 +28,10 @@ export function waitsIn(frame: Frame, texts: readonly Placed[] = []): Wait[] {
   if (moments === undefined || axis.rowPx < MIN_ROW_PX) return [];
   const breaks = whole
     ? (frame.lanes.strips?.breaks ?? [])
-    : [...new Set(frame.events.map(moments.rowAt))]
-        .filter((row) => !isInPause(frame, row))
-        .map((row) => ({ row, abovePx: 0 }));
+    : [...new Set(frame.events.map(moments.rowAt))].map((row) => ({ row, isBand: isInPause(frame, row), abovePx: 0 }));
   // A node cannot know the time between events that it does not know.
   const isKnown = (row: number): boolean => moments.all[row]!.events.some((event) => frame.emphasis(event) !== 'fog');
-  return breaks.flatMap(({ row, abovePx }) => {
+  return breaks.flatMap(({ row, isBand, abovePx }) => {
     const us = waitBefore(scene, axis, row);
     if (us === 0 || !isKnown(row - 1) || !isKnown(row)) return [];
     const [previousY, rowY] = [yOfRow(axis, row - 1), yOfRow(axis, row)];
@@ -41,11 +40,11 @@ export function waitsIn(frame: Frame, texts: readonly Placed[] = []): Wait[] {
       top < maxY ? top + content.alongPx + TEXT_GAP_PX + BREAK_HALF_PX : [],
     );
     const y = Math.min(maxY, Math.max((previousY + rowY) / 2, ...belowTexts));
-    return [{ event: moments.all[row]!.events[0]!, y, text: waitLabel(us) }];
+    return [{ event: moments.all[row]!.events[0]!, y, text: waitLabel(us), isBand }];
   });
 }
 
-/** Whether a node is paused before a row. A break would cut the block of that pause. */
+/** Whether a node is paused before a row. */
 function isInPause(frame: Frame, row: number): boolean {
   const { from, waitUs } = frame.axis.moments!.all[row]!;
   return waitUs > 0 && nodesIn(frame).some((node) => statusAt(frame.scene.columns, node, from - 1) === 'paused');
@@ -54,8 +53,18 @@ function isInPause(frame: Frame, row: number): boolean {
 /** Draws the breaks into the layer of the regions, which is above the strips and below the arrows. */
 export function drawWaits({ base, lanes, layers, waits }: Frame): void {
   const widthPx = round(lanes.widthPx - lanes.gutterPx);
-  for (const { event, y } of waits) {
+  for (const { event, isBand, y } of waits) {
     const [key, top] = [keyOf(event, PART.wait), y - BREAK_HALF_PX - base];
+    if (isBand) {
+      layers.regions.path(
+        key,
+        'wait-band',
+        `M0 ${-BAND_HALF_PX}H${widthPx}V${BAND_HALF_PX}H0z`,
+        lanes.gutterPx,
+        y - base,
+      );
+      continue;
+    }
     layers.regions.path(key, 'wait', `M0 0H${widthPx}v${2 * BREAK_HALF_PX}H0z`, lanes.gutterPx, top);
     layers.regions.path(
       key + FRACTION.outline,

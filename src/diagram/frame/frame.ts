@@ -96,6 +96,8 @@ export interface Wait {
   readonly event: number;
   readonly y: number;
   readonly text: string;
+  /** Set inside a pause or a lease. */
+  readonly isBand: boolean;
 }
 
 /** Options for a static export, which consists of the window alone and has no stepping or interaction. */

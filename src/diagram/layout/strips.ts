@@ -94,6 +94,7 @@ export interface LaneStrip {
 /** A long wait that is drawn as a break, above a row of a short story. */
 export interface WaitBreak {
   readonly row: number;
+  readonly isBand: boolean;
   /** The min distance from the middle of the break to the row. */
   readonly abovePx: number;
 }

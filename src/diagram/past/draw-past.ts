@@ -1,4 +1,5 @@
 /** Draws a recorded window up to an event. The future is blank except for the lanes and the messages in flight. */
+import { KIND } from '../../trace/trace';
 import { nodesIn } from '../content/text-frame';
 import { drawLanes } from '../draw/lanes';
 import type { Frame, Label } from '../frame/frame';
@@ -9,7 +10,7 @@ import { yOf } from '../layout/axis';
 import { laneX } from '../layout/lanes';
 import { round } from '../layout/round';
 import { drawStripTexts, drawStrips } from '../strips/draw';
-import { drawFlight, strokeOf } from './flight';
+import { drawFlight, drawStub, strokeOf } from './flight';
 import { lookOf, trafficAt } from './in-flight';
 import type { Traffic } from './in-flight';
 import { interpolate } from './instant';
@@ -54,15 +55,16 @@ export function drawPast(recording: Recording, target: TargetLayers, past: Past)
   coverFuture(frame, coverY(recording, present, past), past.bottom);
   const traffic = pastTraffic(recording, past);
   const muted = mutedSends(frame, past, traffic);
+  const stubs = stubEnds(frame, muted, traffic);
   for (const flight of traffic.flights.values()) {
-    const look = lookOf(frame, flight);
-    const isDrawn = drawFlight(frame.layers, flight, muted.includes(flight.line.send) ? `${look} muted` : look);
-    if (isDrawn) frame.strokes.push(strokeOf(frame, flight));
+    const look = `${lookOf(frame, flight)}${muted.includes(flight.line.send) ? ' muted' : ''}`;
+    if (stubs.has(flight.line.end)) drawStub(frame.layers, flight, look);
+    else if (drawFlight(frame.layers, flight, look)) frame.strokes.push(strokeOf(frame, flight));
   }
   const labels = [
     ...pastMarkLabels(recording, present, past.showsOutcome),
-    ...traffic.labels.flatMap(({ lines }) => lines),
-    ...traffic.receivers,
+    ...traffic.labels.flatMap(({ end, lines }) => (stubs.has(end) ? [] : lines)),
+    ...traffic.receivers.filter(([{ event }]) => !stubs.has(event)),
   ];
   drawStripTexts(frame, stripTexts, labels);
   drawLabels(frame, labels);
@@ -83,6 +85,12 @@ function mutedSends({ axis, scene }: Frame, { last, showsOutcome }: Past, { flig
   const { event, background = [], subjects = [] } = scene.sentence;
   const isAtResult = yOf(axis, lastVisibleEvent(axis, last)) === yOf(axis, event);
   return isAtResult ? background.filter((send) => !subjects.includes(send)) : [];
+}
+
+/** At the step of a deciding vote, the gray messages are stubs without labels, because they surround its collector. */
+function stubEnds({ scene }: Frame, muted: readonly number[], { flights }: Traffic): ReadonlySet<number> {
+  const isVote = scene.columns.kind[scene.sentence?.event ?? -1] === KIND.quorum;
+  return new Set([...flights].flatMap(([end, { line }]) => (isVote && muted.includes(line.send) ? end : [])));
 }
 
 function pastTraffic(recording: Recording, { last, instant }: Past): Traffic {

@@ -20,6 +20,7 @@ export interface Flight {
 export type Flights = ReadonlyMap<number, Flight>;
 
 const MIN_LENGTH_PX = 40;
+const STUB_PX = 32;
 /** The width of the stub of a message to the sender itself. */
 const SELF_PX = 20;
 
@@ -52,6 +53,13 @@ export function drawFlight(layers: Record<'lines' | 'marks', Layer>, { line, rea
   layers.lines.path(keyOf(end, PART.message), `message ${look}`, `M0 0L${round(x - x1)} ${round(y - y1)}`, x1, y1);
   layers.marks.glyph(keyOf(end, PART.messageEnd), `envelope ${look}`, ENVELOPE, x, y);
   return true;
+}
+
+/** Draws only the start of a flight. */
+export function drawStub({ lines }: Record<'lines', Layer>, { line, reach }: Flight, look: string): void {
+  const { end, x1, y1 } = line;
+  const { x, y } = pointAt(line, Math.min(reach, STUB_PX / lengthOf(line)));
+  lines.path(keyOf(end, PART.message), `message ${look}`, `M0 0L${round(x - x1)} ${round(y - y1)}`, x1, y1);
 }
 
 export function strokeOf({ base }: Frame, { line, reach }: Flight): Stroke {

@@ -4,7 +4,7 @@ import { RIGHTWARD_STRETCH } from '../layout/rightward';
 import type { Card, WaitBreak } from '../layout/strips';
 import type { Scene } from '../scene/scene';
 import type { TimedBlock } from '../content/waits';
-import { rowsAfterWaits } from '../content/waits';
+import { statedWaits } from '../content/waits';
 
 /** Half the height of a break. */
 export const BREAK_HALF_PX = 4;
@@ -17,8 +17,8 @@ export function breaksOf(
   blocks: readonly TimedBlock[],
   cards: readonly Card[],
 ): WaitBreak[] {
-  return rowsAfterWaits(scene, axis, blocks).map((row) => {
+  return statedWaits(scene, axis, blocks).map(({ isBand, row }) => {
     const cardsPx = cards.flatMap(({ at, alongPx }) => (at === row ? alongPx / 2 + CARD_GAP_PX + BREAK_HALF_PX : []));
-    return { row, abovePx: Math.max(BREAK_ROW_PX * (rightward ? RIGHTWARD_STRETCH : 1), ...cardsPx) };
+    return { row, isBand, abovePx: Math.max(BREAK_ROW_PX * (rightward ? RIGHTWARD_STRETCH : 1), ...cardsPx) };
   });
 }

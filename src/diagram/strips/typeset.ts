@@ -1,10 +1,9 @@
 /** Wraps the items of a caption or a card to the width of its lane. */
 import { roundedRect } from '../figures/pen';
 import { DIAL } from '../frame/glyphs';
-import { round } from '../layout/round';
 import { BOLD_WIDTH_FACTOR } from '../frame/ruler';
 import type { Ruler } from '../frame/ruler';
-import type { HuedBox, IntervalBar, Item } from '../content/items';
+import type { HuedBox, Item } from '../content/items';
 import type { Piece, Typeset } from '../layout/strips';
 
 export const LINE_PX = 13;
@@ -15,8 +14,6 @@ const BOX_PAD_PX = 7;
 const BOX_GAP_PX = 2;
 /** The width of a clock face with its gap. */
 const DIAL_PX = 12;
-const BAR_PX = 8;
-const MIN_BARS_PX = 64;
 /** The widths at which a column wraps. It takes the first at which its item is not too tall. */
 const COLUMN_WIDTHS_PX = [96, 150, 240, 600];
 const COLUMN_GAP_PX = 6;
@@ -31,7 +28,6 @@ export function widthsOf(item: Item, ruler: Ruler): readonly (readonly number[])
     [[text], clausesOf(text), halvesOf(text), text.split(UNIT_SAFE)].map(
       (lines) => Math.max(...lines.map((line) => ruler.widthPx(line))) * factor + padPx,
     );
-  if ('intervals' in item) return [[MIN_BARS_PX, 0]];
   if ('text' in item) return [measure(item.text, factorOf(item.className), item.hasDial ? DIAL_PX : 0)];
   const boxes = item.boxes.map((box) => measure(boxText(box), boxFactor(box), padOf(box)));
   const linePx = boxes.reduce((sum, [px]) => sum + px! + BOX_GAP_PX, -BOX_GAP_PX);
@@ -43,7 +39,6 @@ export function typeset(items: readonly Item[], ruler: Ruler, maxPx: number): Ty
   let [widthPx, y] = [0, 0];
   for (const item of items) {
     if ('text' in item) addText(item);
-    else if ('intervals' in item) item.intervals.forEach(addInterval);
     else addBoxes(item.boxes);
   }
   return { pieces, widthPx, heightPx: y };
@@ -64,14 +59,6 @@ export function typeset(items: readonly Item[], ruler: Ruler, maxPx: number): Ty
       widthPx = Math.max(widthPx, linePx + dialPx);
       y += LINE_PX;
     }
-  }
-
-  function addInterval({ from, to, isEarlier }: IntervalBar): void {
-    const lengthPx = round(Math.max(2, (to - from) * maxPx));
-    const className = isEarlier ? 'interval earlier' : 'interval';
-    pieces.push({ className, d: `M0 -3v6M0 0H${lengthPx}M${lengthPx} -3v6`, x: (from - 0.5) * maxPx, y: y + 4 });
-    widthPx = maxPx;
-    y += BAR_PX;
   }
 
   function addBoxes(boxes: readonly HuedBox[]): void {
@@ -106,7 +93,7 @@ export function typesetInColumns(items: readonly Item[], ruler: Ruler, maxHeight
   const columns: Typeset[][] = [];
   const heightOf = (column: readonly Typeset[]): number => column.reduce((sum, { heightPx }) => sum + heightPx, 0);
   for (const item of items) {
-    let text = typeset([item], ruler, 'intervals' in item ? MIN_BARS_PX : COLUMN_WIDTHS_PX[0]!);
+    let text = typeset([item], ruler, COLUMN_WIDTHS_PX[0]!);
     for (const px of COLUMN_WIDTHS_PX.slice(1)) if (text.heightPx > maxHeightPx) text = typeset([item], ruler, px);
     if (columns.length === 0 || heightOf(columns.at(-1)!) + text.heightPx > maxHeightPx) columns.push([]);
     columns.at(-1)!.push(text);

@@ -4,6 +4,7 @@
  */
 import { lookOfSentence, shownSentence } from '../../diagram/content/result/sentence';
 import type { FigureBlock } from '../../formats/svg/figures';
+import { footBlock } from '../../formats/svg/foot';
 import { HEADS_PX } from '../../formats/svg/lane-headers';
 import type { SvgNote } from '../../formats/svg/options';
 import { px } from '../../formats/svg/xml';
@@ -351,7 +352,8 @@ function messagesHtml(name: string, open: PrintedRun): Html {
   const cause = open.point === undefined ? undefined : causeHighlight(shownSentence(open.scene)!);
   const content = open.draw(open.steps.length - 1, cause);
   const diagram = `${open.heads()}<g transform="translate(0 ${HEADS_PX})">${content}</g>`;
-  return svgHtml(name, open.widthPx, open.heightPx + HEADS_PX, diagram);
+  const [foot, footY] = [footBlock(open.layOutFoot(open.widthPx), Infinity), open.heightPx + HEADS_PX];
+  return svgHtml(name, open.widthPx, footY + foot.heightPx, diagram + foot.draw(footY));
 }
 
 function blockHtml(name: string, block: FigureBlock | undefined, widthPx: number): Html {

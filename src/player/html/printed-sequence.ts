@@ -4,6 +4,7 @@ import { drawSequence } from '../../diagram/sequence/draw/picture';
 import type { SvgNode } from '../../diagram/sequence/draw/svg-node';
 import { layOutSequence } from '../../diagram/sequence/layout/plan';
 import type { SequenceLayout } from '../../diagram/sequence/layout/plan';
+import { footBlock } from '../../formats/svg/foot';
 import { svgTextOf } from '../../formats/svg/node-text';
 import type { SvgNote } from '../../formats/svg/options';
 import { px } from '../../formats/svg/xml';
@@ -43,9 +44,11 @@ export function sequenceHtml(name: string, open: OpenRun, columnPx: number, note
     const nodes = drawSequence(layout, { ...step, badges: ownBadges });
     nodes.splice(-1, 0, ...letterNodes(letters.filter(({ y }) => y >= sheet.top && y < sheet.bottom)));
     const label = k === 0 ? name : `${name}, continued`;
-    const viewBox = `0 0 ${px(layout.widthPx)} ${px(layout.headsPx + sheet.bottom - sheet.top)}`;
+    const foot = footBlock(k === sheets.length - 1 ? open.layOutFoot(layout.widthPx) : undefined, Infinity);
+    const footY = layout.headsPx + sheet.bottom - sheet.top;
+    const viewBox = `0 0 ${px(layout.widthPx)} ${px(footY + foot.heightPx)}`;
     const className = isWide ? 'p-picture p-whole-width' : 'p-picture';
-    return `<svg class="${className}" role="group" aria-label="${label}" viewBox="${viewBox}">${sheetSvg(layout, nodes, sheet)}</svg>`;
+    return `<svg class="${className}" role="group" aria-label="${label}" viewBox="${viewBox}">${sheetSvg(layout, nodes, sheet)}${foot.draw(footY)}</svg>`;
   });
   return pictures.join('');
 }

@@ -2,6 +2,7 @@
 import { runToEnd } from '../../base/job';
 import { mapPair } from '../../base/pair';
 import type { Pair } from '../../base/pair';
+import type { Foot } from '../../diagram/foot/foot';
 import { isToScale } from '../../diagram/pair/relation';
 import { MAX_ROWS, MIN_ROW_PX } from '../../diagram/placement/short-story';
 import { pairedOptions } from '../../formats/svg/pair-options';
@@ -16,6 +17,9 @@ export interface ScaledRun extends OpenRun {
   readonly scale: number;
   /** The scale at which the lanes fill the width. */
   readonly layoutScale: number;
+  readonly layout: StepsLayout | undefined;
+  /** Set if the story has a foot, and space for it. */
+  readonly foot?: Foot | undefined;
 }
 
 export interface Size {
@@ -61,6 +65,19 @@ export function fitRun(run: Run, size: Size, scale: number): ScaledRun {
   const higher = { ...size, heightPx: size.heightPx + SENTENCE_LINE_PX * scale };
   const largest = tried.find((each) => showsEnding(each, higher)) ?? fitAtScale(run, higher, MIN_SCALE);
   return showsEnding(largest, higher) ? largest : enlarged;
+}
+
+/** Adds the foot of a story, if its rows can make space for it at the same scale and without omitting a label. */
+export function withFoot(open: ScaledRun, size: Size): ScaledRun {
+  const { labelCount, layout, layoutScale, run, scale, steps, widthPx } = open;
+  const foot = open.layOutFoot(widthPx);
+  if (foot === undefined) return open;
+  const above = { ...size, heightPx: size.heightPx - foot.heightPx * scale };
+  if (fitsIn(open, above)) return { ...open, foot };
+  const maxPx = above.heightPx / scale - HEADS_PX;
+  if (steps.length * MIN_ROW_PX > maxPx) return { ...open, foot: undefined };
+  const tighter = { ...scaled(run, size.widthPx, layoutScale, { ...layout, maxPx }), scale, foot };
+  return fitsIn(tighter, above) && tighter.labelCount >= labelCount ? tighter : { ...open, foot: undefined };
 }
 
 function showsEnding({ heightPx }: ScaledRun, size: Size): boolean {
@@ -172,5 +189,5 @@ function fitsIn({ widthPx, heightPx, scale }: ScaledRun, size: Size): boolean {
 }
 
 function scaled(run: Run, widthPx: number, scale: number, layout?: StepsLayout): ScaledRun {
-  return { ...openRun(run, Math.floor(widthPx / scale), layout), scale, layoutScale: scale };
+  return { ...openRun(run, Math.floor(widthPx / scale), layout), scale, layoutScale: scale, layout };
 }

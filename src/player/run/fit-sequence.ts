@@ -1,6 +1,8 @@
 /** Chooses the scale of a sequence diagram for a screen. */
 import type { SequenceDiagram } from '../../diagram/content/sequence/rows';
+import type { Foot } from '../../diagram/foot/foot';
 import type { Fonts } from '../../diagram/sequence/layout/metrics';
+import { layOutSequenceAbove } from '../../diagram/foot/sequence-space';
 import { MAX_FITTED_ROWS, layOutSequence } from '../../diagram/sequence/layout/plan';
 import type { SequenceLayout } from '../../diagram/sequence/layout/plan';
 import type { Size } from './fit-run';
@@ -11,6 +13,8 @@ export interface FittedSequence {
   /** The size of the screen in those units. */
   readonly viewport: Size;
   readonly layout: SequenceLayout;
+  /** Set if the story has a foot, and space for it. The viewport ends above it. */
+  readonly foot?: Foot;
 }
 
 /** At this scale, a text has 11 px, like the smallest one of the space-time diagram. */
@@ -37,6 +41,17 @@ export function fitSequence(whole: SequenceDiagram, size: Size, maxScale: number
     if (fitsWidth(fitted) && keepsBlocks && (scrolls || fitted.layout.excessPx <= 0)) return fitted;
   }
   return smallest;
+}
+
+/** Adds a foot, if the rows can make space for it at the same scale. */
+export function withSequenceFoot(
+  whole: SequenceDiagram,
+  fitted: FittedSequence,
+  foot: Foot | undefined,
+  fonts: Fonts,
+): FittedSequence {
+  const above = foot && layOutSequenceAbove(foot, whole, fitted.viewport, fitted.layout, fonts);
+  return foot && above ? { ...fitted, ...above, foot } : fitted;
 }
 
 function fitsWidth({ layout, viewport }: FittedSequence): boolean {

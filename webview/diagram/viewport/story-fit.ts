@@ -1,7 +1,9 @@
 /** Lays out the strips of a short story and fits its rows, once for each change of the story, the lanes or the loaded details. */
 import { nearestEvent, yOf } from '../../../src/diagram/layout/axis';
-import { fitStory, storyLanes } from '../../../src/diagram/fit';
+import { fitStory, fitStoryAbove, storyLanes } from '../../../src/diagram/fit';
 import type { FitOptions } from '../../../src/diagram/fit';
+import { layOutFoot } from '../../../src/diagram/foot/foot';
+import type { Foot } from '../../../src/diagram/foot/foot';
 import { withOutset } from '../../../src/diagram/layout/lanes';
 import type { Lanes } from '../../../src/diagram/layout/lanes';
 import { withRowYs } from '../../../src/diagram/placement/row-space';
@@ -17,6 +19,8 @@ import type { ViewAxis } from './scale';
 /** A short story that is fitted to the height `maxPx`. */
 export interface FittedStory extends FitOptions {
   readonly maxPx: number;
+  /** Set if the story has a foot, and its rows end above it. */
+  readonly foot?: Foot | undefined;
 }
 
 export interface StoryFit {
@@ -51,13 +55,21 @@ export function createStoryFit(store: Store, camera: Camera, laneSizer: LaneSize
       const unfitted = { ...axis, offsets: undefined };
       state.lanes = lanesOf({ ...options, axis: unfitted });
       const story = { ...options, lanes: state.lanes, axis: unfitted };
-      const spaced = fitStory(story, maxPx);
-      latest = { ...story, axis: spaced, maxPx };
+      const foot = footOf(story, maxPx);
+      const above = foot && fitStoryAbove(foot.heightPx, story, maxPx);
+      const spaced = above ?? fitStory(story, maxPx);
+      latest = { ...story, axis: spaced, maxPx, foot: above && foot };
       fittedKey = key;
       apply(axis, spaced.offsets);
       return true;
     },
   };
+
+  /** A foot would cover a diagram that scrolls in any direction, and the lanes of one whose time runs rightward. */
+  function footOf({ axis, lanes, rightward, scene }: FitOptions, maxPx: number): Foot | undefined {
+    const hasSpace = !rightward && maxPx < Infinity && lanes.widthPx <= camera.acrossPx;
+    return hasSpace ? layOutFoot(scene, axis.moments, camera.acrossPx) : undefined;
+  }
 
   /** A preview keeps the outset of the previous layout, so that its labels do not move the lanes during a drag. */
   function lanesOf(options: FitOptions): Lanes {

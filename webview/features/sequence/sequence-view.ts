@@ -10,6 +10,8 @@
  * - `ticks`: the highlighted votes, which stand for their lines
  * - `signs`: the colours, block labels and crosses of an author's diagram
  * - `heads`: the facts of each lane at the current step
+ * - `story`: the scene and the rows of the run, from which its foot is derived
+ * - `last`: the last event that has happened
  * - `isEnding`: whether the view scrolls to the result instead of the highlight
  * - `noted`: the indices of the lines with a reader's note
  * - `active`: whether the view is visible; Mermaid loads and runs only then
@@ -27,6 +29,11 @@ import type { PropertyValues, TemplateResult } from 'lit';
 import type { HeadFacts } from '../../../src/diagram/content/heads/head-facts';
 import type { SequenceSigns } from '../../../src/diagram/content/sequence/signs';
 import type { SequenceDiagram } from '../../../src/diagram/content/sequence/rows';
+import { layOutFoot } from '../../../src/diagram/foot/foot';
+import type { Foot } from '../../../src/diagram/foot/foot';
+import { layOutSequenceAbove } from '../../../src/diagram/foot/sequence-space';
+import type { Scene } from '../../../src/diagram/scene/scene';
+import type { Moments } from '../../../src/diagram/structure/moments';
 import type { SequenceHighlight } from '../../../src/diagram/sequence/highlight';
 import { sequenceHit } from '../../../src/diagram/sequence/hit';
 import type { SequenceHit } from '../../../src/diagram/sequence/hit';
@@ -38,6 +45,7 @@ import { nearestLine } from '../../../src/diagram/sequence/layout/row-boxes';
 import type { RowBox } from '../../../src/diagram/sequence/layout/row-boxes';
 import type { SequenceMotion } from '../../../src/diagram/sequence/motion';
 import { zoomOf } from '../../ui/css-zoom';
+import { createFootElement } from '../../ui/foot/foot-element';
 import { glyph } from '../../ui/glyphs';
 import { renderMermaid } from '../../ui/mermaid/mermaid-picture';
 import { panelStyles } from '../../ui/styles/panel-styles';
@@ -60,6 +68,11 @@ const LINE_LIST = {
   hasChanged: (next: unknown, old: unknown): boolean => String(next) !== String(old),
 };
 
+export interface FootStory {
+  readonly scene: Scene;
+  readonly moments: Moments | undefined;
+}
+
 export class SequenceView extends LitElement {
   static override shadowRootOptions = { ...LitElement.shadowRootOptions, delegatesFocus: true };
   static override properties = {
@@ -75,6 +88,8 @@ export class SequenceView extends LitElement {
       attribute: false,
       hasChanged: (next: unknown, old: unknown): boolean => JSON.stringify(next) !== JSON.stringify(old),
     },
+    story: { attribute: false },
+    last: { attribute: false },
     isEnding: { attribute: false },
     active: { type: Boolean },
     problem: {},
@@ -90,6 +105,8 @@ export class SequenceView extends LitElement {
   declare diagram: SequenceDiagram | undefined;
   declare signs: SequenceSigns | undefined;
   declare heads: readonly HeadFacts[];
+  declare story: FootStory | undefined;
+  declare last: number;
   declare isEnding: boolean;
   declare active: boolean;
   declare problem: string;
@@ -104,6 +121,8 @@ export class SequenceView extends LitElement {
   #motion: SequenceMotion | undefined;
   #fonts: Fonts | undefined;
   #picture: Picture | undefined;
+  #foot: Foot | undefined;
+  readonly #footElement = createFootElement();
   /** The size for which `#picture` is arranged, or undefined if it is outdated. */
   #arrangedSize: string | undefined;
   readonly #resizes = new ResizeObserver(() => {
@@ -127,6 +146,7 @@ export class SequenceView extends LitElement {
     this.ticks = [];
     this.heads = [];
     this.noted = [];
+    this.last = -1;
     this.isEnding = false;
     this.active = false;
     this.problem = '';
@@ -197,7 +217,8 @@ export class SequenceView extends LitElement {
   protected override willUpdate(changed: PropertyValues<this>): void {
     const hasResponse = changed.has('signs') || changed.has('diagram');
     const signsText = hasResponse ? JSON.stringify(this.diagram ?? this.signs ?? '') : this.#signsText;
-    if (changed.has('rendered') || signsText !== this.#signsText) this.#arrangedSize = undefined;
+    if (changed.has('rendered') || changed.has('story') || signsText !== this.#signsText)
+      this.#arrangedSize = undefined;
     this.#signsText = signsText;
   }
 
@@ -234,6 +255,7 @@ export class SequenceView extends LitElement {
         aria-busy=${!this.#isCurrent} @scroll=${this.#onScroll}>
         ${this.source === '' || this.rendered !== undefined ? nothing : html`<p class="empty">Drawing…</p>`}
       </div>
+      ${this.diagram && this.#footElement.element}
       <button class="cause-above" hidden @click=${this.#revealCause}>↑ Show the cause</button>
     `;
   }
@@ -268,7 +290,11 @@ export class SequenceView extends LitElement {
       this.#picture = completePicture(svg, this.signs);
     } else {
       this.#fonts ??= measuredFonts(getComputedStyle(this).fontFamily);
-      const picture = runPicture(layOutSequence(this.diagram, { widthPx, heightPx }, this.#fonts), this.#picture);
+      const plain = layOutSequence(this.diagram, { widthPx, heightPx }, this.#fonts);
+      const foot = this.story && layOutFoot(this.story.scene, this.story.moments, widthPx);
+      const above = foot && layOutSequenceAbove(foot, this.diagram, { widthPx, heightPx }, plain, this.#fonts);
+      this.#foot = above && foot;
+      const picture = runPicture(above?.layout ?? plain, this.#picture);
       this.#mount(picture.svg);
       this.#picture = picture;
     }
@@ -293,6 +319,7 @@ export class SequenceView extends LitElement {
   #showStep(): void {
     if (this.#arrangedSize === undefined) return;
     const { heads, highlight: rows, isEnding, noted, ticks } = this;
+    this.#footElement.show(this.#foot, this.last);
     const badges = noted.map((row) => ({ row }));
     this.#picture?.show({ badges, heads, highlight: { rows, ticks }, isEnding, motion: this.#motion });
   }

@@ -13,7 +13,7 @@ import type { SequenceLayout } from '../../../src/diagram/sequence/layout/plan';
 import { motionStateOf } from '../../../src/diagram/sequence/motion';
 import { FONT_PX as SPACE_TIME_FONT_PX } from '../../../src/formats/svg/page';
 import type { Size } from '../../../src/player/run/fit-run';
-import { fitSequence } from '../../../src/player/run/fit-sequence';
+import { fitSequence, withSequenceFoot } from '../../../src/player/run/fit-sequence';
 import type { FittedSequence } from '../../../src/player/run/fit-sequence';
 import type { OpenRun } from '../../../src/player/run/open-run';
 import { openSequence } from '../../../src/player/run/open-sequence';
@@ -22,6 +22,7 @@ import type { StepHighlight } from '../../../src/trace/highlight';
 import { measuredFonts } from '../../ui/sequence/fonts';
 import { paintSvg } from '../../ui/sequence/paint';
 import { drawnPoints } from './drawn-points';
+import { footTemplate } from './foot';
 import type { Player } from '../player';
 import type { Screen } from '../screen';
 import { letterNodes } from '../../../src/formats/svg/letters';
@@ -57,7 +58,7 @@ export function drawSequenceStep(stage: HTMLElement, player: Player, open: OpenR
   const heightPx = isWhole ? Math.min(screen.storyHeightPx, stage.clientHeight) : screen.storyHeightPx;
   // During a drag, the scale changes only if a run needs more space than the one before.
   const heldScale = controls?.isDragging ? pictures.get(stage)?.fitted.scale : undefined;
-  const fitted = fit(open, { widthPx: screen.stagePx, heightPx }, heldScale ?? maxScaleOf(screen));
+  const fitted = fit(open, { widthPx: screen.stagePx, heightPx }, heldScale ?? maxScaleOf(screen), true);
   const { highlight, showsResult } = stop!;
   const picture = pictureOf(stage, fitted, isWhole ? 'whole' : `${last} ${showsResult}`, () =>
     isWhole ? fitted.layout : layOutSequence(openSequence(open).until(last, showsResult), fitted.viewport, fonts),
@@ -107,11 +108,15 @@ function maxScaleOf({ scale }: Screen): number {
   return (scale * SPACE_TIME_FONT_PX) / FONT_PX;
 }
 
-function fit(open: OpenRun, size: Size, maxScale: number): FittedSequence {
-  const key = `${size.widthPx} ${size.heightPx} ${maxScale}`;
+function fit(open: OpenRun, size: Size, maxScale: number, hasFoot = false): FittedSequence {
+  const key = `${size.widthPx} ${size.heightPx} ${maxScale} ${hasFoot}`;
   fonts ??= measuredFonts(getComputedStyle(document.body).fontFamily);
-  if (fits.get(open)?.key !== key)
-    fits.set(open, { key, fitted: fitSequence(openSequence(open).whole, size, maxScale, fonts) });
+  if (fits.get(open)?.key !== key) {
+    const { whole } = openSequence(open);
+    const plain = fitSequence(whole, size, maxScale, fonts);
+    const foot = hasFoot ? open.layOutFoot(plain.layout.widthPx) : undefined;
+    fits.set(open, { key, fitted: withSequenceFoot(whole, plain, foot, fonts) });
+  }
   return fits.get(open)!.fitted;
 }
 
@@ -137,7 +142,7 @@ function paint(stage: HTMLElement, open: OpenRun, picture: StepPicture, marks: M
       <svg class="p-picture" width=${widthPx * scale} height=${headsPx * scale} viewBox="0 0 ${widthPx} ${headsPx}"></svg>
     </div>
     <svg class="p-picture p-sequence" role="group" aria-label="Sequence diagram" width=${widthPx * scale}
-      height=${rowsPx * scale} viewBox="0 ${headsPx} ${widthPx} ${rowsPx}"></svg>`;
+      height=${rowsPx * scale} viewBox="0 ${headsPx} ${widthPx} ${rowsPx}"></svg>${footTemplate(fitted.foot, last, scale)}`;
   render(template, stage);
   stage.onscroll = null;
   paintSvg(stage.querySelector('.p-heads svg')!, nodes.slice(-1));

@@ -10,13 +10,14 @@ import { FONT_PX as TIMELINE_FONT_PX } from '../../../src/diagram/timeline/frame
 import { FONT_PX } from '../../../src/formats/svg/page';
 import { HEADS_PX } from '../../../src/formats/svg/lane-headers';
 import type { TimelineSteps } from '../../../src/player/deck';
-import { fitAtScale, fitEnding, zoomedToFit } from '../../../src/player/run/fit-run';
+import { fitAtScale, fitEnding, withFoot, zoomedToFit } from '../../../src/player/run/fit-run';
 import type { ScaledRun, Size } from '../../../src/player/run/fit-run';
 import type { OpenRun } from '../../../src/player/run/open-run';
 import type { StopDescription } from '../../../src/trace/stops';
 import { createMotion, prefersReducedMotion } from '../../ui/motion';
 import type { Motion } from '../../ui/motion';
 import { drawnPoints } from './drawn-points';
+import { footTemplate } from './foot';
 import type { Player } from '../player';
 import { storySizeOf } from '../screen';
 import type { Screen } from '../screen';
@@ -115,13 +116,14 @@ function drawDragged(stage: HTMLElement, open: ScaledRun, screen: Screen): void 
     minGutterPx: before.laneXs[0]! - before.lanePx / 2,
     ...(open.trace.header.nodes.length <= MAX_FIXED_LANES && { laneOwners: [] }),
   });
-  drawWhole(stage, zoomedToFit({ ...dragged, scale: before.scale }, sizeOf(stage)));
+  const size = sizeOf(stage);
+  drawWhole(stage, withFoot(zoomedToFit({ ...dragged, scale: before.scale }, size), size));
 }
 
 function endingOf(open: ScaledRun, size: Size): ScaledRun {
   const cached = endings.get(open);
   if (cached?.widthPx === size.widthPx && cached.heightPx === size.heightPx) return cached.whole;
-  const whole = fitEnding(open, size);
+  const whole = withFoot(fitEnding(open, size), size);
   endings.set(open, { ...size, whole });
   return whole;
 }
@@ -165,7 +167,7 @@ export function drawStep(
     <svg class="p-picture" role="img" aria-label="Space-time diagram" width=${widthPx * scale}
       height=${heightPx * scale} viewBox="0 0 ${widthPx} ${heightPx}">
       <g aria-hidden="true" pointer-events=${moving ? 'none' : nothing}>${layers.map((layer) => unsafeSVG(layer))}</g>
-    </svg>`;
+    </svg>${footTemplate(open.foot, last, scale)}`;
   render(picture, stage);
   drawnPoints.set(stage, { ...open.menuPoints, lastShown: lastEvent === undefined ? Infinity : last });
   const held = stage.querySelector<SVGElement>('.p-held')!;

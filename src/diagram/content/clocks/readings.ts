@@ -1,6 +1,6 @@
 /**
- * The cards of clock readings. In a short story, an uncertainty interval is a bar, below the bar of the reading that it
- * must follow, so that commit wait shows as two bars that no longer overlap.
+ * The cards of clock readings. In a short story, an uncertainty interval says whether it overlaps the one that it must
+ * follow, so that commit wait shows as the end of an overlap.
  */
 import { formatTime } from '../../../base/wording/time';
 import { isProcessEvent } from '../../../trace/causality';
@@ -16,7 +16,7 @@ import type { Scene } from '../../scene/scene';
 import { isNodeView } from '../../scene/viewpoint';
 import type { StripRange } from '../range';
 import { timerStartOf } from '../timers';
-import type { IntervalBar, Item } from '../items';
+import type { Item } from '../items';
 import { roundBetween } from './row-times';
 import type { ClockMode, Readings } from '../../../trace/clocks/labels';
 import { shortText, truncatedLine } from '../../../base/wording/text';
@@ -28,6 +28,8 @@ export interface CardContent {
   readonly items: readonly Item[];
   /** Set for a physical clock: the reading without the word “clock”. */
   readonly time?: string | undefined;
+  /** Set for an uncertainty interval of a short story. */
+  readonly isInterval?: boolean;
   /** The events whose labels say no more than the card. */
   readonly replaced: readonly number[];
 }
@@ -36,8 +38,6 @@ export interface CardContent {
 const MAX_EXTRA_READINGS = 8;
 /** Max number of events of one row that are searched for readings. */
 const MAX_ROW_EVENTS = 200;
-/** Intervals share one scale if together they span at most this many times the widest. */
-const MAX_SHARED_SPAN = 6;
 
 /** `roundBetween` errs by a quarter of this at most. */
 const MAX_ROUNDED_GAP_US = 2_000;
@@ -130,35 +130,19 @@ function roundedText({ detail }: Reading, all: readonly Reading[]): string {
   return readingText(isPhysical(detail.clock) ? { ...detail, reading: rounded } : detail);
 }
 
-/** The cards of a window have no space for bars. */
 export function recordedCardsIn(scene: Scene, range: StripRange): readonly CardContent[] {
   const { isWhole } = range;
   const readings = recordedReadings(scene, range);
-  const { cause, kind, node, t } = scene.columns;
+  const { t } = scene.columns;
   const intervals = readings.filter(({ bounds }) => bounds !== undefined && bounds.latest > bounds.earliest);
-  const isAfterWait = ({ event }: Reading): boolean => kind[cause[event]!] === KIND.timer;
   return readings.map((reading) => {
     const { event, detail, bounds } = reading;
     const isWrong = bounds !== undefined && isTimed(scene) && violatesBounds(bounds, t[event]!);
     const className = isWrong ? 'chip recorded wrong' : 'chip recorded';
     const items: Item[] = [];
-    if (intervals.includes(reading) && !isWhole) items.push(timeItem(rangeText(bounds!)));
-    else if (intervals.includes(reading)) {
-      // A reading after a wait follows the one that started the wait. Any other follows the previous request's.
-      const before = isAfterWait(reading) ? timerStartOf(scene, cause[event]!) : event;
-      const earlier = intervals.findLast(
-        (other) =>
-          other.event < before &&
-          !isAfterWait(other) &&
-          (node[other.event] === node[event] || (!isAfterWait(reading) && !isNodeView(scene.seenBy))),
-      );
-      items.push(
-        ...intervalItems(
-          bounds!,
-          earlier?.bounds,
-          intervals.map((each) => each.bounds!),
-        ),
-      );
+    if (intervals.includes(reading)) {
+      const earlier = isWhole ? comparedInterval(scene, event, intervals) : undefined;
+      items.push(...intervalItems(bounds!, earlier?.bounds));
     } else {
       const name = clockName(scene, reading);
       const text = isWhole
@@ -168,7 +152,7 @@ export function recordedCardsIn(scene: Scene, range: StripRange): readonly CardC
     }
     if (isWrong) items.push({ text: 'misses true time', className: 'detail lost' });
     const time = intervals.includes(reading) ? rangeText(bounds!) : timeOf(reading);
-    return { event, className, items, time, replaced: [event] };
+    return { event, className, items, time, isInterval: isWhole && intervals.includes(reading), replaced: [event] };
   });
 
   function timeOf(reading: Reading): string | undefined {
@@ -190,24 +174,26 @@ function isPhysical(clock: EventDetails['clock']['clock']): boolean {
   return clock === 'wall' || clock === 'monotonic';
 }
 
-function intervalItems(now: ReadingBounds, earlier: ReadingBounds | undefined, all: readonly ReadingBounds[]): Item[] {
-  const rangeOf = (list: readonly ReadingBounds[]): readonly [number, number] => [
-    Math.min(...list.map(({ earliest }) => earliest)),
-    Math.max(...list.map(({ latest }) => latest)),
-  ];
-  const shown = earlier === undefined ? [now] : [earlier, now];
-  const [first, last] = rangeOf(all);
-  const widestUs = Math.max(...all.map(({ earliest, latest }) => latest - earliest));
-  const [from, to] = last - first <= MAX_SHARED_SPAN * widestUs ? [first, last] : rangeOf(shown);
-  const bars = shown.map((bounds): IntervalBar => ({
-    from: (bounds.earliest - from) / (to - from),
-    to: (bounds.latest - from) / (to - from),
-    isEarlier: bounds !== now,
-  }));
+/** A reading after a wait follows the one that started the wait. Any other follows the previous request's. */
+export function comparedInterval<T extends { readonly event: number }>(
+  scene: Scene,
+  event: number,
+  intervals: readonly T[],
+): T | undefined {
+  const { cause, kind, node } = scene.columns;
+  const isAfterWait = (reading: number): boolean => kind[cause[reading]!] === KIND.timer;
+  const before = isAfterWait(event) ? timerStartOf(scene, cause[event]!) : event;
+  const seesOtherNodes = !isAfterWait(event) && !isNodeView(scene.seenBy);
+  return intervals.findLast(
+    (other) =>
+      other.event < before && !isAfterWait(other.event) && (seesOtherNodes || node[other.event] === node[event]),
+  );
+}
+
+function intervalItems(now: ReadingBounds, earlier: ReadingBounds | undefined): Item[] {
   const overlaps = earlier !== undefined && now.earliest <= earlier.latest && earlier.earliest <= now.latest;
   return [
     timeItem(rangeText(now)),
-    { intervals: bars },
     ...(earlier === undefined ? [] : [{ text: overlaps ? 'overlap' : 'no overlap', className: 'detail chip' }]),
   ];
 }

@@ -117,10 +117,9 @@ function readingFact(sources: FactSources, card: CardContent): Fact {
   return factAt(sources, event, { text: cardText(card), form, sign: { is: 'reading', event, hasDial } });
 }
 
-/** Without its bars, an uncertainty interval needs a name. */
-function cardText({ items }: CardContent): string {
+/** Without a clock face, an uncertainty interval needs a name. */
+function cardText({ isInterval, items }: CardContent): string {
   const text = items.flatMap((item) => ('text' in item ? item.text : [])).join(', ');
-  const isInterval = items.some((item) => 'intervals' in item);
   return isInterval ? `clock ${text}` : text;
 }
 

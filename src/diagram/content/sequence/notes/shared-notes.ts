@@ -3,7 +3,7 @@ import { partitionDuration, partitionText } from '../../labels/partition-text';
 import type { WholePeriod } from '../../periods';
 import { detailIn } from '../../text-frame';
 import type { TextFrame } from '../../text-frame';
-import { rowsAfterWaits, waitBefore, waitLabel } from '../../waits';
+import { statedWaits, waitLabel } from '../../waits';
 import { markText } from '../../../../trace/labels/mark-text';
 import { KIND } from '../../../../trace/trace';
 import { NO_LANE } from '../order/constraints';
@@ -11,7 +11,7 @@ import type { Entry, Point } from '../order/constraints';
 import { NO_EVENT, placeOfEvent } from '../order/places';
 import type { Place } from '../order/places';
 
-/** A note takes more space than the story's break, so only a wait of this share of the story has one. */
+/** A note takes more space than the story's break, so outside a pause or a lease only a wait of this share has one. */
 const MIN_WAIT_SHARE = 1 / 3;
 
 export function networkNotes(frame: TextFrame): Entry[] {
@@ -31,16 +31,15 @@ export function networkNotes(frame: TextFrame): Entry[] {
 
 export function waitNotes({ axis, from, scene, to }: TextFrame, periods: readonly WholePeriod[]): Entry[] {
   const minUs = MIN_WAIT_SHARE * (scene.columns.t[to - 1]! - scene.columns.t[from]!);
-  const blocks = periods.map(({ period: { kind }, duration }) => ({ kind, duration }));
+  const blocks = periods.map((whole) => ({ ...whole, kind: whole.period.kind }));
   /** The story of a span trace omits only the messages that a loop repeats. Their time is no wait. */
   const followsRepeats = (row: number): boolean => {
     const [before, after] = [axis.moments!.all[row - 1]!.events.at(-1)!, axis.moments!.all[row]!.events[0]!];
     return scene.explanation !== undefined && scene.columns.kind.subarray(before + 1, after).includes(KIND.send);
   };
-  return rowsAfterWaits(scene, axis, blocks).flatMap((row) => {
-    const waitUs = waitBefore(scene, axis, row);
-    if (waitUs < minUs || followsRepeats(row)) return [];
-    return [sharedNote('gap', { at: row, event: NO_EVENT, phase: 'wait' }, waitLabel(waitUs))];
+  return statedWaits(scene, axis, blocks).flatMap(({ isBand, row, us }) => {
+    if ((us < minUs && !isBand) || followsRepeats(row)) return [];
+    return [sharedNote('gap', { at: row, event: NO_EVENT, phase: 'wait' }, waitLabel(us))];
   });
 }
 
