@@ -281,7 +281,7 @@ const BULLMQ: MessagingDialect = {
 
 const CELERY: MessagingDialect = {
   name: 'Celery',
-  broker: 'queue',
+  broker: 'celery',
   isJobQueue: true,
   producer: ({ topic, brokerId }) => ({
     name: `apply_async/${topic}`,

@@ -57,6 +57,8 @@ const SPELLING: Spelling = {
 };
 const QUEUE_MS = 5;
 const RETRY_MS = 700;
+/** A group notices a lost member only after a timeout. */
+const REBALANCE_MS = 3000;
 const MAX_BATCH_SIZE = 3;
 /** The messages of a batch that has failed this often are delivered one by one. */
 const MAX_BATCH_FAILURES = 2;
@@ -128,13 +130,14 @@ export function interpretTraffic({ dialect, subscribers, requests }: Traffic): T
 
   function deliver(subscriber: Subscriber, copy: Copy, instance: number): void {
     const fault = faultOf(copy, subscriber);
+    const group = subscriber.mode === 'broadcast' ? `${subscriber.group}-${instance + 1}` : subscriber.group;
     const count = fault === undefined ? 1 : fault === 'poison' ? MAX_DELIVERIES : 2;
     for (let attempt = 1, at = copy.publish.end + QUEUE_MS + instance; attempt <= count; attempt++) {
       const now = attempt === 1 || fault === 'poison' ? fault : undefined;
       const writeError = now === 'poison' ? POISON_REASON : now === 'transient' ? TRANSIENT_REASON : undefined;
       const error = now === 'failed-after-write' ? TRANSIENT_REASON : writeError;
       const failures = fault === 'killed' || fault === 'rebalanced' ? 0 : attempt - 1;
-      const receipt = { ...copy, group: subscriber.group, attempt, failures, error };
+      const receipt = { ...copy, group, attempt, failures, error };
       const span = startConsumer(subscriber, [receipt], instance + attempt - 1, at);
       const insert = handle(subscriber, span, writeError);
       if (now === 'failed-after-write') {
@@ -145,7 +148,7 @@ export function interpretTraffic({ dialect, subscribers, requests }: Traffic): T
       const [isKilled, row] = [now === 'killed', writeError === undefined ? insert : undefined];
       if (isKilled) killed.add(span);
       copy.message.deliveries.push({ subscriber, span, isKilled, publish: copy.publish, attempt, batchSize: 1, row });
-      at = span.end + RETRY_MS;
+      at = span.end + (now === 'rebalanced' ? REBALANCE_MS : RETRY_MS);
     }
   }
 
@@ -186,7 +189,8 @@ export function interpretTraffic({ dialect, subscribers, requests }: Traffic): T
     const isRebalanced = attempt === 1 && batch.some((copy) => faultOf(copy, subscriber) === 'rebalanced');
     if ((error === undefined && !isRebalanced) || attempt === MAX_DELIVERIES) return end;
     const parts = attempt >= MAX_BATCH_FAILURES ? batch.map((copy) => [copy]) : [batch];
-    return parts.reduce((from, part) => deliverBatch(subscriber, part, attempt + 1, from + QUEUE_MS), end + RETRY_MS);
+    const next = end + (error === undefined ? REBALANCE_MS : RETRY_MS);
+    return parts.reduce((from, part) => deliverBatch(subscriber, part, attempt + 1, from + QUEUE_MS), next);
   }
 
   function consume(subscriber: Subscriber): void {

@@ -18,7 +18,7 @@ export interface Subscriber {
   /** The name of its queue or group, which is unique. */
   readonly group: string;
   readonly topic: string;
-  /** With `queue`, one instance gets each message, and with `broadcast` both do. A `batch` is one transaction. */
+  /** With `queue`, one instance gets each message, and with `broadcast` each has its own group. A `batch` is one transaction. */
   readonly mode: 'queue' | 'broadcast' | 'batch';
   readonly table: string;
   readonly body: readonly Statement[];
