@@ -92,6 +92,9 @@ test('beside its text, the diagram keeps its room, highlights the cursor’s lin
   await inHost(() => source.moveCursorTo('model:'));
   await expect.poll(() => picture.getAttribute('data-highlighted')).toBe(ofStep);
 
+  await setFaults(`${PAUSE}  # A comment\n`);
+  await page.locator('.banner.change .outcome', { hasText: 'the same as before' }).waitFor();
+  expect(await page.getByRole('slider').first().getAttribute('aria-valuetext')).toBe(step);
   await setFaults(PAUSE.replace('16s', '13s'));
   await page.locator('.lesson[data-screen="ending"]').waitFor({ state: 'attached' });
   expect(await page.locator('.sentence-bar').isVisible()).toBe(true);

@@ -18,7 +18,10 @@ export function revealedEvents(store: Store): readonly number[] | undefined {
   return store.source.cursor?.isRevealed === true ? eventsAtCursor(store) : undefined;
 }
 
-/** Goes to the ending after each edit of a scenario's text. A user's protocol goes to its own failure instead. */
+/**
+ * Goes to the ending after each edit of the text that changes the events. An edit of a note keeps its step in view, and
+ * a user's protocol goes to its own failure.
+ */
 export function showResultAfterEdit(store: Store): void {
   let shown: Run | undefined;
   /** The run of an edit, until its result is shown. That result can arrive later, with the ghost. */
@@ -31,8 +34,16 @@ export function showResultAfterEdit(store: Store): void {
   };
   store.on('run', () => {
     const { run } = store;
-    const isEdit = shown !== undefined && run?.info.kind === 'scenario' && !run.info.bundled && hasColumn(run);
-    [shown, edited] = [run, isEdit ? run : undefined];
+    const isEdit = run?.info.kind === 'scenario' && !run.info.bundled && hasColumn(run);
+    [shown, edited] = [run, isEdit && shown !== undefined && !hasSameEvents(shown, run) ? run : undefined];
   });
   for (const topic of ['grew', 'annotations'] as const) store.on(topic, showResult);
+}
+
+/** A long run is shown while it grows, and then counts as changed. */
+function hasSameEvents({ columns: one }: Run, { columns: other }: Run): boolean {
+  if (one.length !== other.length) return false;
+  for (let i = 0; i < one.length; i++)
+    if (one.t[i] !== other.t[i] || one.node[i] !== other.node[i] || one.kind[i] !== other.kind[i]) return false;
+  return true;
 }

@@ -2,7 +2,7 @@
 import type { Frame, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { statusBarItem } from '../controls';
-import { LOSS, REPLY_LOST, currentRow, expectEvent } from '../diagram';
+import { LOSS, REPLY_LOST, currentRow, eventCount, expectEvent } from '../diagram';
 import { scrollToRow } from '../rows';
 import type { Workbench } from '../workbench';
 
@@ -63,15 +63,25 @@ async function editAndUndo(workbench: Workbench, view: Frame): Promise<void> {
   await workbench.command('Faultline: Open Source to the Side');
   const editor = page.locator('.monaco-editor[data-uri$="reply-lost.scenario.yaml"]');
   await editor.locator('.codelens-decoration').first().waitFor();
+  await editor
+    .locator('.view-line', { hasText: /\bloses\b/ })
+    .first()
+    .waitFor();
   await editor.locator('.view-line', { hasText: 'idempotencyKey' }).first().click();
   await replaceText(page, 'false', 'true');
-  await expectEvent(view, loss, withKey);
+  await expectEnding(view, withKey);
   await expect.poll(() => view.locator(LOSS).count()).toBe(1);
   await workbench.screenshot('edited');
   await page.keyboard.press('ControlOrMeta+Z');
-  await expectEvent(view, loss, events);
+  await expectEnding(view, events);
   // With VS Code's default settings, the notes of the scenario must not open the Comments view.
   expect(await page.locator('.comments-panel').count()).toBe(0);
+}
+
+/** An edit that changes the run goes to its result. */
+async function expectEnding(view: Frame, count: number): Promise<void> {
+  await expect.poll(() => eventCount(view)).toBe(count);
+  await expect.poll(() => currentRow(view)).toMatch(/^Step (\d+) of \1$/);
 }
 
 /** An error keeps the last good diagram on screen and has a quick fix. */
@@ -81,7 +91,7 @@ async function fixError(workbench: Workbench, view: Frame): Promise<void> {
   const banner = view.locator('.banner.stale');
   await expect.poll(() => banner.innerText()).toContain('last good run');
   expect(await banner.innerText()).toContain('Line 8');
-  await expectEvent(view, loss, events);
+  await expectEnding(view, events);
   await page.locator('.monaco-editor .squiggly-error').first().waitFor();
   // The editor requests code actions when the cursor moves while it has the focus; the light bulb shows their arrival.
   await page
