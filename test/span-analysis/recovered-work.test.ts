@@ -1,6 +1,6 @@
 /** The reasons of failures, the attempt that succeeded, and calls that were cancelled after other responses. */
 import { describe, expect, it } from 'vitest';
-import { lessonOf } from '../../webview/features/explain/finding-lessons';
+import { lessonOf } from '../../src/trace/incident/finding-lessons';
 import { shortReason } from '../../src/trace/span-report/short-reason';
 import type { SpanSketch } from '../diagram/timeline/drawn';
 import { ROOT, call, told } from './told';

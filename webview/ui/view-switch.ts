@@ -12,14 +12,19 @@ type SwitchPosition = DiagramView | 'panel';
 /** The state of a run's main panel. */
 type MainPanel = 'none' | 'shown' | 'hidden';
 
+const TIMELINE = 'Timeline';
 const LABELS: Readonly<Record<SwitchPosition, string>> = { ...VIEW_LABELS, panel: 'Panel' };
 
-/** `view` is undefined if another view replaces the picture. */
+/** `view` is undefined if another view replaces the picture. A span trace has its timeline in place of the space-time diagram. */
 export function viewSwitch(
   view: DiagramView | undefined,
   panel: MainPanel,
   select: (position: SwitchPosition) => void,
+  hasTimeline = false,
 ): TemplateResult {
+  const labels = hasTimeline ? { ...LABELS, 'space-time': TIMELINE } : LABELS;
+  const nameOf = (position: SwitchPosition): string =>
+    position === 'panel' || labels[position] === TIMELINE ? labels[position] : diagramName(position);
   const positions: readonly SwitchPosition[] = panel === 'none' ? DIAGRAM_VIEWS : ['panel', ...DIAGRAM_VIEWS];
   const current = view !== undefined && panel === 'shown' ? 'panel' : view;
   const onClick = (position: SwitchPosition) => (click: MouseEvent) => {
@@ -29,21 +34,17 @@ export function viewSwitch(
   };
   const segment = (position: SwitchPosition): TemplateResult =>
     html`<button class="view-segment" aria-pressed=${String(position === current)} title="${nameOf(position)}${keyOf(position)}"
-      @click=${onClick(position)}>${LABELS[position]}</button>`;
+      @click=${onClick(position)}>${labels[position]}</button>`;
   const next = positions[(positions.indexOf(current ?? 'sequence') + 1) % positions.length]!;
   const action = `Show the ${nameOf(next).toLowerCase()}`;
   return html`<div class="view-switch" role="group" aria-label="Kind of picture">${positions.map(segment)}<button
     class="view-toggle" aria-label=${action} title="${action}${keyOf(next)}" @click=${onClick(next)}><svg viewBox="0 0 16 16"
-    aria-hidden="true"><path d=${ICON_PATH}/></svg><span>${LABELS[next]}</span></button></div>`;
+    aria-hidden="true"><path d=${ICON_PATH}/></svg><span>${labels[next]}</span></button></div>`;
 }
 
 export function mainPanelState(hasPanel: boolean, isShown: boolean): MainPanel {
   if (!hasPanel) return 'none';
   return isShown ? 'shown' : 'hidden';
-}
-
-function nameOf(position: SwitchPosition): string {
-  return position === 'panel' ? LABELS.panel : diagramName(position);
 }
 
 /** The key switches only between the two diagrams. */

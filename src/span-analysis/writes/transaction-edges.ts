@@ -1,5 +1,4 @@
 /** Marks the statements that write, and those that start and end a transaction, so that a picture can select them. */
-import { WRITES } from '../../trace/incident/write-flag';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
 import type { SpanGraph } from '../graph/span-graph';
 import type { Statement } from '../statements/statement';
@@ -21,7 +20,7 @@ export function markTransactionEdges(graph: SpanGraph): void {
       const statements = statementsOf(span);
       const edge = statements.length === 1 ? (EDGES[statements[0]!.kind] ?? 0) : 0;
       const writes = statements.some(({ kind }) => kind === 'write' || kind === 'key-value');
-      flagOfName.set(graph.name[span]!, writes ? WRITES : edge);
+      flagOfName.set(graph.name[span]!, writes ? SPAN_FLAG.writes : edge);
     }
     graph.flags[span]! |= flagOfName.get(graph.name[span]!)!;
   }

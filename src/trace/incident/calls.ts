@@ -77,9 +77,11 @@ function isSurelyRequest({ kind, partner }: Columns, { parent, role }: SpanTable
   return parent[sender] !== receiver && role[sender] !== SPAN_ROLE.server;
 }
 
-function requestOf({ kind, node }: Columns, spans: SpanTable, { event, sender, receiver }: Sent): OpenCall {
+function requestOf({ kind, node, partner }: Columns, spans: SpanTable, { event, sender, receiver }: Sent): OpenCall {
   const from = kind[event] === KIND.send ? node[event]! : -1;
-  const to = receiver < 0 ? spans.peerLane[sender]! : spans.lane[receiver]!;
+  const arrival = partner[event]!;
+  const peer = kind[arrival] === KIND.deliver ? node[arrival]! : spans.peerLane[sender]!;
+  const to = receiver < 0 ? peer : spans.lane[receiver]!;
   const ends = { handler: receiver, request: event, response: -1, from, to };
   const isPublished = sender >= 0 && publishes(spans, sender);
   if (receiver < 0) return { kind: isPublished ? 'publish' : 'call', span: sender, ...ends };

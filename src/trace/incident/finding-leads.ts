@@ -2,13 +2,16 @@
 import { grouped } from '../../base/wording/count';
 import { formatDuration } from '../../base/wording/duration';
 import { truncatedLine } from '../../base/wording/text';
-import type { Explanation, Finding, RetryFinding, SpanError, Write } from '../span-report/explanation';
+import { timesText } from '../queues/repeat-text';
+import type { Explanation, Finding, RetryFinding, SpanError } from '../span-report/explanation';
 import { presentationOf } from '../span-report/finding-kinds';
 import { runsInOrder } from '../span-report/finding-spans';
 import { isInFocus } from '../span-report/focus';
 import { shortReason } from '../span-report/short-reason';
 import { findingText, verdictWords } from '../span-report/text';
+import { lessonOf } from './finding-lessons';
 import type { Lead } from './incident';
+import { recordedSpans } from './message-spans';
 
 type Mark = Pick<Lead, 'marked' | 'label'> & Partial<Lead>;
 
@@ -18,26 +21,33 @@ const NO_ERROR: SpanError = { type: undefined, message: undefined };
 
 export function findingLead(explanation: Explanation, index: number): Lead {
   const finding = explanation.findings[index]!;
+  const mark = repeatedWriteMark(explanation, finding) ?? markOf(finding);
   const lead: Lead = {
-    spans: finding.spans,
     sentence: findingText(briefFinding(finding)),
     tone: presentationOf(finding).icon === 'info' ? 'neutral' : 'problem',
-    ...(repeatedWriteMark(explanation, finding) ?? markOf(finding)),
+    note: lessonOf(finding),
+    ...mark,
+    spans: [...(mark.spans ?? []), ...recordedSpans(explanation, finding), ...publishSpans(explanation, finding)],
   };
   if (isInFocus(explanation, lead.marked.span)) return lead;
   return { ...lead, marked: { ...lead.marked, span: finding.spans.find((span) => isInFocus(explanation, span))! } };
 }
 
-function repeatedWriteMark(
-  { spans }: Explanation,
-  { operations: [operation] = [], spans: runs }: Finding,
-): Mark | undefined {
+/** Returns the publishes of a repeated message, and the failure between them. */
+function publishSpans({ messages }: Explanation, { queued }: Finding): number[] {
+  const publishes = messages[queued?.message ?? -1]?.publishes ?? [];
+  return publishes.flatMap(({ span, number, failureBefore }) =>
+    number === 0 ? [] : [span, failureBefore ?? []].flat(),
+  );
+}
+
+function repeatedWriteMark({ spans }: Explanation, { operations: [operation] = [] }: Finding): Mark | undefined {
   if (operation === undefined) return undefined;
   const numbered = runsInOrder(spans, operation);
   return {
     marked: { span: numbered.at(-1)!, at: 'start' },
     label: `${truncatedLine(operation.label ?? operation.name, MAX_WRITE_CHARS)}: ${verdictWords(operation)}`,
-    spans: [...numbered, ...runs],
+    spans: numbered,
     numbered,
     executions: operation.executions.toSorted((a, b) => spans.start[a]! - spans.start[b]!),
   };
@@ -46,8 +56,7 @@ function repeatedWriteMark(
 function markOf(finding: Finding): Mark {
   const { spans, us } = finding;
   const [first, last] = [spans[0]!, spans.at(-1)!];
-  const times = spans.length === 2 ? 'twice' : `${grouped(spans.length)} times`;
-  const withWrite = (write: Write | undefined): number[] => [...spans, ...(write?.spans ?? [])];
+  const times = timesText(spans.length);
   switch (finding.kind) {
     case 'failure': {
       const once = finding.timedOut ? 'no response in time' : finding.callers ? 'fails' : 'the failure begins here';
@@ -60,26 +69,26 @@ function markOf(finding: Finding): Mark {
     }
     case 'late': {
       const label = finding.isDisconnected ? 'finished, but the reply was lost' : 'finished after the caller gave up';
-      return { marked: { span: last, at: 'end' }, label, spans: withWrite(finding.write) };
+      return { marked: { span: last, at: 'end' }, label, spans: finding.write?.spans ?? [] };
     }
     case 'duplicate':
       return {
         marked: { span: last, at: 'start' },
         label: `ran ${times}`,
-        spans: withWrite(finding.write),
+        spans: finding.write?.spans ?? [],
         executions: spans,
       };
     case 'write':
       return {
         marked: { span: last, at: 'start' },
         label: `${finding.doubt ? 'may be written' : 'written'}, but the request failed`,
-        spans: [...spans, ...(finding.request ? [finding.request.span] : [])],
+        spans: finding.request ? [finding.request.span] : [],
       };
     case 'retry':
       return {
-        marked: { span: last, at: 'end' },
+        marked: { span: last, at: finding.queued ? 'start' : 'end' },
         label: retryLabel(finding),
-        spans: withWrite(finding.single?.write),
+        spans: finding.single?.write?.spans ?? [],
         executions: spans,
       };
     case 'repeated':
@@ -95,8 +104,12 @@ function markOf(finding: Finding): Mark {
   }
 }
 
-function retryLabel({ spans: { length }, ok, delivery, isProven, isRerun }: RetryFinding): string {
-  if (delivery !== undefined) return `delivered ${length === 2 ? 'twice' : `${grouped(length)} times`}`;
+function retryLabel({ spans: { length }, ok, delivery, queued, isProven, isRerun }: RetryFinding): string {
+  if (queued !== undefined) {
+    const isRedelivered = delivery !== undefined && !queued.isOncePerPublish;
+    if (!isRedelivered) return `published ${timesText(queued.published)}`;
+    return `${queued.mayBeBroadcast ? 'may be delivered' : 'delivered'} ${timesText(queued.delivered)}`;
+  }
   const noun = isProven ? 'attempt' : isRerun === true ? 'run' : 'call';
   if (ok) return `${noun} ${grouped(length)} succeeds`;
   return length === 2 ? `neither ${noun} succeeds` : `none of ${grouped(length)} ${noun}s succeeds`;
@@ -104,7 +117,9 @@ function retryLabel({ spans: { length }, ok, delivery, isProven, isRerun }: Retr
 
 /** A bar has one write and a short error. It omits the ID of a message, and the results that the rows of attempts show. */
 function briefFinding(whole: Finding): Finding {
-  const finding = { ...whole, operations: whole.operations?.slice(0, 1) };
+  const failure = whole.queued?.failure && { ...whole.queued.failure, error: NO_ERROR };
+  const queued = whole.queued && { ...whole.queued, id: undefined, failure };
+  const finding = { ...whole, operations: whole.operations?.slice(0, 1), queued };
   switch (finding.kind) {
     case 'failure': {
       const { outerError } = finding;
@@ -113,15 +128,13 @@ function briefFinding(whole: Finding): Finding {
     }
     case 'recorded':
       return briefError(finding);
-    case 'duplicate':
-      return { ...finding, messageId: undefined };
     case 'retry':
       return {
         ...finding,
         callee: finding.attempts[0]!.peer === undefined ? finding.callee : undefined,
         attempts: [{ peer: undefined, result: 'succeeded', error: NO_ERROR }],
-        delivery: finding.delivery && { ...finding.delivery, messageId: undefined },
       };
+    case 'duplicate':
     case 'late':
     case 'write':
     case 'repeated':

@@ -12,7 +12,7 @@ export interface Lead {
   readonly marked: { readonly span: number; readonly at: 'start' | 'end' };
   /** A few words beside the ring. */
   readonly label: string;
-  /** The text of the bar, and of the last step. */
+  /** The text of the bar. */
   readonly sentence: string;
   readonly tone: Tone;
   /** The runs of one write, in order. They are numbered “1st” and “2nd”. */

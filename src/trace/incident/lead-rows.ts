@@ -1,12 +1,12 @@
 /** Chooses the rows of a picture with a lead: first its evidence, and then as much context as a screen holds. */
 import { SPAN_FLAG } from '../span-report/explanation';
-import type { Finding } from '../span-report/explanation';
+import { findingKind } from '../span-report/finding-kinds';
 import { operationOf } from './choice';
 import type { Choice, Size } from './choice';
 import type { Lead } from './incident';
+import { recordedSpans } from './message-spans';
 import { durationOf, hasFlag, pathTo } from './rows';
 import type { Row, Rows } from './rows';
-import { WRITES } from './write-flag';
 
 const LANES = 8;
 const FULL: Size = { rows: 16, lanes: LANES };
@@ -25,31 +25,39 @@ const ENDS_TRANSACTION = SPAN_FLAG.commits | SPAN_FLAG.rollsBack;
 export function chooseLeadRows(all: Rows, lead: Lead, choice: Choice): Set<Row> {
   const { spans, findings, time, summary, root } = all.explanation;
   const rowsAt = (list: readonly number[]): Row[] => [...new Set(list.flatMap((span) => all.ofSpan[span] ?? []))];
-  const own = rowsAt([...lead.spans, ...(lead.numbered ?? []), ...(lead.executions ?? [])]);
-  for (const row of rowsAt([lead.marked.span])) forceWithPath(choice, row);
+  const own = rowsAt([...lead.spans, ...(lead.numbered ?? [])]);
+  const marked = all.ofSpan[lead.marked.span];
+  if (marked !== undefined) forceWithPath(choice, marked);
   if (!choice.offer(own, FULL))
     for (const row of [...own.slice(0, 1), ...own.slice(-1), ...own.slice(1, MAX_SINGLE_OFFERS)])
       choice.offer([row], FULL);
   const near = new Set(choice.rows);
   // A linked job has no path from the request that caused it.
   choice.force(rowsAt([root]));
-  const others = findings.slice(0, MAX_OTHER_FINDINGS).map((finding) => ({ finding, rows: rowsAt(finding.spans) }));
+  const others = findings
+    .slice(0, MAX_OTHER_FINDINGS)
+    .map((finding) => ({ finding, rows: rowsAt(recordedSpans(all.explanation, finding)) }));
   const isNear = (row: Row): boolean => near.has(row) || (row.parent !== undefined && near.has(row.parent));
-  for (const { finding, rows } of others) if (isCause(finding) && rows.some(isNear)) choice.offer(rows, FULL);
+  for (const { finding, rows } of others)
+    if (!findingKind(finding).costsOnlyTime && rows.some(isNear)) choice.offer(rows, FULL);
   const evidence = new Set(choice.rows);
 
   // A further call with the name of the lead's calls would contradict their count.
   const counted = new Set(own.map((row) => operationOf(all, row)));
-  const handlers = new Set(own.filter(choice.has).flatMap((row) => (row.handler >= 0 ? row : (row.parent ?? []))));
+  const isSubject = (row: Row): boolean => choice.has(row) && (row.call?.kind !== 'publish' || row === marked);
+  const handlers = new Set(own.filter(isSubject).flatMap((row) => (row.handler >= 0 ? row : (row.parent ?? []))));
   const beside = [...handlers]
     .flatMap(({ children }) => children)
-    .filter((row) => row.call !== undefined && !counted.has(operationOf(all, row)));
+    .filter((row) => row.call !== undefined && !all.foreign.has(row) && !counted.has(operationOf(all, row)));
   const offer = (isWanted: (row: Row) => boolean, limit: Size): void =>
     choice.offerGroups(beside.filter(isWanted), limit);
-  offer((row) => hasFlag(spans, row, WRITES | SPAN_FLAG.failed), FULL);
+  offer((row) => hasFlag(spans, row, SPAN_FLAG.writes | SPAN_FLAG.failed), FULL);
   offer((row) => hasFlag(spans, row, ENDS_TRANSACTION), FULL);
   offer((row) => isSlowCall(all, row), FULL);
-  for (const { finding, rows } of others) if (finding.kind === 'repeated') choice.offer(rows, FULL);
+  // A gateway only forwards the request, so its one call names the service that handles it.
+  const forwarded = all.ofSpan[root]?.children.filter(({ call }) => call !== undefined) ?? [];
+  if (forwarded.length === 1) choice.offer(forwarded, CALM);
+  for (const { finding, rows } of others) if (findingKind(finding).costsOnlyTime) choice.offer(rows, FULL);
   offer((row) => !hasFlag(spans, row, SPAN_FLAG.query), CALM);
   const [slowest] = time;
   if (slowest && slowest.us > Math.max(SLOW_US, summary.us * SLOW_SHARE)) choice.offer(rowsAt([slowest.span]), CALM);
@@ -73,9 +81,4 @@ export function isSlowCall({ explanation: { spans } }: Rows, row: Row): boolean 
   const handler = row.parent?.handler ?? -1;
   const handlerUs = handler < 0 ? Infinity : spans.end[handler]! - spans.start[handler]!;
   return row.call?.kind === 'call' && durationOf(spans, row) > Math.max(SLOW_US, handlerUs * SLOW_SHARE);
-}
-
-/** A loop or a wait for a pool only costs time, so it does not explain another finding. */
-function isCause({ kind }: Finding): boolean {
-  return kind !== 'repeated' && kind !== 'pool';
 }

@@ -1,7 +1,7 @@
 /** Decides which finding a picture marks at first, and whether a trace opens as that picture or as its timeline. */
 import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
 import type { Explanation, Finding } from '../span-report/explanation';
-import { isNeutral } from '../span-report/finding-kinds';
+import { findingKind, isNeutral } from '../span-report/finding-kinds';
 import { opensOnFinding } from '../span-report/selection';
 
 /** A repeated write comes first, even before the error of a failed request, because that error is not its worst effect. */
@@ -17,7 +17,7 @@ export function openingFinding(explanation: Explanation): number | undefined {
 export function opensAsSequence(explanation: Explanation): boolean {
   if (explanation.together !== undefined) return true;
   const finding = explanation.findings[openingFinding(explanation) ?? -1];
-  if (finding === undefined || finding.kind === 'repeated' || finding.kind === 'pool') return false;
+  if (finding === undefined || findingKind(finding).costsOnlyTime) return false;
   return (
     explanation.findings.some(isRepeatOrTimeout) || finding.spans.slice(0, 1).some((span) => isInJob(explanation, span))
   );
@@ -27,7 +27,7 @@ function isRepeatOrTimeout(finding: Finding): boolean {
   if (finding.kind === 'late' || finding.kind === 'duplicate' || (finding.operations?.length ?? 0) > 0) return true;
   if (finding.kind !== 'retry') return false;
   return (
-    finding.delivery !== undefined ||
+    finding.queued !== undefined ||
     finding.fault === 'timeout' ||
     finding.attempts.some(({ result }) => result === 'no-response')
   );

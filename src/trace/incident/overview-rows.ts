@@ -6,7 +6,6 @@ import type { Choice, Size } from './choice';
 import { isSlowCall } from './lead-rows';
 import { hasFlag } from './rows';
 import type { Row, Rows } from './rows';
-import { WRITES } from './write-flag';
 
 /** More lanes or rows are not legible, even with scrolling. */
 const LARGEST: Size = { rows: 60, lanes: 24 };
@@ -14,11 +13,13 @@ const LARGEST: Size = { rows: 60, lanes: 24 };
 export const SCREEN: Size = { rows: 20, lanes: LARGEST.lanes };
 
 /** Returns the calls, the steps of an agent, and the work that the report names. Without calls, all work is content. */
-export function contentRows({ all, callCount, explanation, ofSpan }: Rows): readonly Row[] {
+export function contentRows({ all, callCount, explanation, foreign, ofSpan }: Rows): readonly Row[] {
   if (callCount === 0) return all;
   const named = new Set([...namedSpans(explanation)].map((span) => ofSpan[span]));
   const isRemote = (row: Row): boolean => hasFlag(explanation.spans, row, SPAN_FLAG.query | AGENT_STEP);
-  return all.filter((row) => row.call !== undefined || row.parent === undefined || named.has(row) || isRemote(row));
+  const isContent = (row: Row): boolean =>
+    row.call !== undefined || row.parent === undefined || named.has(row) || isRemote(row);
+  return all.filter((row) => isContent(row) && !foreign.has(row));
 }
 
 export function chooseOverviewRows(all: Rows, choice: Choice): void {
@@ -29,7 +30,7 @@ export function chooseOverviewRows(all: Rows, choice: Choice): void {
   const isStoreCall = (row: Row): boolean => hasFlag(spans, row, SPAN_FLAG.query);
   const between = byDepth.filter((row) => row.call !== undefined && !isStoreCall(row));
   const stores = byDepth.filter(isStoreCall);
-  const isNotable = (row: Row): boolean => hasFlag(spans, row, WRITES) || isSlowCall(all, row);
+  const isNotable = (row: Row): boolean => hasFlag(spans, row, SPAN_FLAG.writes) || isSlowCall(all, row);
   const isStatement = (row: Row): boolean => !hasFlag(spans, row, SPAN_FLAG.begins | SPAN_FLAG.besideStatement);
   const preferred = [...between, ...stores.filter(isNotable), ...stores.filter(isStatement), ...stores];
   const firstOfEachLane = firstRowsOfLanes(all, preferred);

@@ -6,6 +6,7 @@ import { SPAN_ROLE } from '../span-report/explanation';
 import { spanLabel } from '../span-report/operation';
 import { ownName, peerName } from '../span-report/party-names';
 import { withoutPackage } from '../span-report/text';
+import { messageSpanOf } from './message-spans';
 import type { Row, Rows } from './rows';
 
 export interface RowWords {
@@ -21,12 +22,14 @@ export interface RowWords {
 
 const MAX_NAME_CHARS = 60;
 
-export function wordsOf({ explanation: { spans } }: Rows, { call, span, handler }: Row): RowWords {
+export function wordsOf({ explanation }: Rows, { call, span, handler }: Row): RowWords {
+  const { spans } = explanation;
   const short = (text: string | undefined): string => truncatedLine(text ?? '', MAX_NAME_CHARS);
-  const hasCaller = call?.kind === 'call' && call.from >= 0;
+  const hasCaller = call?.kind === 'call' && call.from >= 0 && call.from !== call.to;
   const actor = short((hasCaller && spans.laneNames[call.from]) || ownName(spans, [span])) || 'unnamed';
   const callee = hasCaller ? short(handler < 0 ? peerName(spans, [span]) : ownName(spans, [handler])) : '';
-  const label = short(withoutPackage(spanLabel(spans, handler < 0 ? span : handler)));
+  const message = call === undefined || call.kind === 'call' ? undefined : messageSpanOf(explanation, span)?.message;
+  const label = short(message?.name ?? withoutPackage(spanLabel(spans, handler < 0 ? span : handler)));
   const name = `“${label || 'unnamed'}”`;
   return { actor, callee, name, action };
 
@@ -36,7 +39,7 @@ export function wordsOf({ explanation: { spans } }: Rows, { call, span, handler 
     if (call?.kind === 'delivery') return `${actor} receives ${name}${times}`;
     if (hasCaller)
       return callee === '' ? `${actor} calls ${name}${times}` : `${actor} calls ${callee}${times}: ${name}`;
-    return `${actor} ${spans.role[span] === SPAN_ROLE.server ? 'receives the request' : 'runs'} ${name}${times}`;
+    return `${actor} ${spans.role[span] === SPAN_ROLE.server && call?.from !== spans.lane[span] ? 'receives the request' : 'runs'} ${name}${times}`;
   }
 }
 

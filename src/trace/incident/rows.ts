@@ -9,6 +9,7 @@ import { treeOf } from '../span-report/tree';
 import type { Columns } from '../trace';
 import { callsOf, senderOf } from './calls';
 import type { Call } from './incident';
+import { missingHandlerOf } from './message-spans';
 
 export interface Row {
   /** Undefined for the work of a span that has no arrow. */
@@ -33,6 +34,8 @@ export interface Rows {
   /** In depth-first order. */
   readonly all: readonly Row[];
   readonly callCount: number;
+  /** The work of other requests in a shared batch. It is drawn only on request. */
+  readonly foreign: ReadonlySet<Row>;
   /** The row that shows a span. Undefined outside the focus. */
   readonly ofSpan: readonly (Row | undefined)[];
 }
@@ -85,13 +88,15 @@ function buildRows(columns: Columns, explanation: Explanation): Rows {
     if (!isInFocus(explanation, span)) continue;
     const up = spans.parent[span]!;
     const own = sending.get(span) ?? wrapped.get(span);
-    enclosing[span] ??= enclosing[up];
+    // The parent of a call without its handler is only a guess, but its message is known.
+    enclosing[span] ??= sending.get(missingHandlerOf(explanation, span)?.publish ?? -1) ?? enclosing[up];
     if (enclosing[span] === undefined && own === undefined)
       rows.push((enclosing[span] = ofSpan[span] = newRow(span, span)));
     ofSpan[span] ??= own ?? partOfCall(span) ?? innerRow(span);
   }
   for (const row of rows) row.parent = parentOf(row);
-  return { columns, explanation, all: depthFirst(spans, rows), callCount, ofSpan };
+  const foreign = foreignRows(explanation, rows, ofSpan);
+  return { columns, explanation, all: depthFirst(spans, rows), callCount, foreign, ofSpan };
 
   /** A second record of a call, or a library's span inside a query, has the row of that call. */
   function partOfCall(span: number): OpenRow | undefined {
@@ -111,6 +116,14 @@ function buildRows(columns: Columns, explanation: Explanation): Rows {
     const publish = row.call.kind === 'delivery' ? sending.get(sender) : undefined;
     return publish ?? enclosing[sender < 0 ? spans.parent[row.span]! : sender];
   }
+}
+
+function foreignRows(explanation: Explanation, rows: readonly Row[], ofSpan: Rows['ofSpan']): Set<Row> {
+  const { foreignSpans, batches = [] } = explanation.focus?.whole ?? explanation;
+  const [foreign, shared] = [new Set(foreignSpans), new Set(batches.map(({ span }) => span))];
+  const isOtherDelivery = (row: Row): boolean =>
+    shared.has(row.handler) && ofSpan[row.handler] !== row && senderOf(explanation, row.call!) < 0;
+  return new Set(rows.filter((row) => foreign.has(row.span) || isOtherDelivery(row)));
 }
 
 function createRowFactory(

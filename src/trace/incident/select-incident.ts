@@ -7,6 +7,7 @@ import { createChoice, lanesOf, sizeOf } from './choice';
 import { foldedRows, foldsOf, repeatFoldId } from './folds';
 import type { DrawnCall, Incident, IncidentOptions, IncidentResult, Lead } from './incident';
 import { chooseLeadRows, forceWithPath, isSlowCall } from './lead-rows';
+import { missingHandlerOf } from './message-spans';
 import { SCREEN, chooseOverviewRows, contentRows } from './overview-rows';
 import { reasonsOf } from './reasons';
 import { foldRepeats } from './repeats';
@@ -107,7 +108,10 @@ function drawnCalls(
 /** A publish belongs to the execution that it starts, if it starts only one. */
 function createExecutionFinder(all: Rows, executions: readonly number[]): (row: Row) => number | undefined {
   const { parent } = all.explanation.spans;
-  const known = new Map<number, number | undefined>(executions.map((span, n) => [span, n]));
+  const spansOf = (span: number): readonly number[] => missingHandlerOf(all.explanation, span)?.orphans ?? [span];
+  const known = new Map<number, number | undefined>(
+    executions.flatMap((first, n) => spansOf(first).map((span) => [span, n])),
+  );
   const ofSpan = (span: number): number | undefined => {
     const path: number[] = [];
     let at = span;
@@ -116,7 +120,7 @@ function createExecutionFinder(all: Rows, executions: readonly number[]): (row: 
     return known.get(span);
   };
   return ({ call, span, handler, children }) => {
-    const started = call?.kind === 'publish' ? children.flatMap((row) => ofSpan(row.span) ?? []) : [];
+    const started = call?.kind === 'publish' ? [...new Set(children.flatMap((row) => ofSpan(row.span) ?? []))] : [];
     return ofSpan(handler < 0 ? span : handler) ?? (started.length === 1 ? started[0] : undefined);
   };
 }

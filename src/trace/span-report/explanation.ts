@@ -315,6 +315,8 @@ export const SPAN_FLAG = {
   begins: 268_435_456,
   commits: 536_870_912,
   rollsBack: 1_073_741_824,
+  /** The span has a statement that writes. It too is set only if the trace has events. */
+  writes: 2_147_483_648,
 } as const;
 
 export const AGENT_STEP = SPAN_FLAG.model | SPAN_FLAG.tool;
@@ -504,7 +506,6 @@ export interface LateFinding extends FindingBase {
 /** Executions of one request or message that took effect, none late. `us` is the duration of all but the first. */
 export interface DuplicateFinding extends FindingBase {
   readonly kind: 'duplicate';
-  readonly messageId?: undefined;
   /** A write that each execution has. */
   readonly write: Write | undefined;
 }
@@ -541,7 +542,7 @@ export interface RetryFinding extends FindingBase {
   readonly error: SpanError;
   readonly fault: KnownFault | undefined;
   /** Set if the attempts are the deliveries of a message. There is only one if the others have no span. */
-  readonly delivery?: { readonly messageId?: undefined; readonly successes: number } | undefined;
+  readonly delivery?: { readonly successes: number } | undefined;
   /** True if the attempts are the runs of a handler, and not the calls to it. */
   readonly isRerun?: boolean;
   readonly single?: SingleWrite | undefined;

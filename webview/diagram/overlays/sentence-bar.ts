@@ -2,6 +2,7 @@
 import { shownSentence, lookOfSentence } from '../../../src/diagram/content/result/sentence';
 import { isNodeView } from '../../../src/diagram/scene/viewpoint';
 import type { ResultBar } from '../../../src/trace/compare/stated-outcome';
+import type { IncidentResult } from '../../../src/trace/incident/incident';
 import type { Sentence } from '../../../src/trace/sentence';
 import { shownVerdict } from '../../store/run/shown-verdict';
 import { hasColumn, isAtResult } from '../../store/steps/lesson';
@@ -13,6 +14,11 @@ import type { Part } from '../../ui/part';
 import { withMarkedPhrase } from '../../ui/text/marked-phrase';
 
 const LOOK_NAMES = { failure: 'Failure', remedy: 'Remedy', outcome: 'Outcome' } as const;
+const TONES = {
+  problem: { look: 'failure', name: 'Finding' },
+  statement: { look: 'statement', name: 'Recorded order' },
+  neutral: { look: 'outcome', name: 'Finding' },
+} as const;
 
 export function createSentenceBar(store: Store): Part & { readonly element: HTMLElement } {
   const element = document.createElement('button');
@@ -21,7 +27,11 @@ export function createSentenceBar(store: Store): Part & { readonly element: HTML
   element.dir = 'auto';
   const holdHeight = createHeightHold(element);
   let shown: { readonly run: Run; readonly event: number } | undefined;
-  element.addEventListener('click', () => shown && store.goTo(shown.event));
+  element.addEventListener('click', () => {
+    const steps = store.recordingSteps;
+    if (steps?.incident !== undefined) steps.goTo(steps.count - 1);
+    else if (shown !== undefined) store.goTo(shown.event);
+  });
 
   return {
     element,
@@ -31,6 +41,8 @@ export function createSentenceBar(store: Store): Part & { readonly element: HTML
       holdHeight(isWhatIf);
       element.toggleAttribute('data-has-controls', run?.info.hasControls === true && run.info.isPaired !== true);
       element.toggleAttribute('data-is-in-column', isVerdictInColumn(store));
+      const result = store.recordingSteps?.incident?.picture.result;
+      if (result !== undefined) return showIncident(run!, result);
       const verdict = run && verdictOf(run);
       if (verdict !== undefined) return showVerdict(run!, verdict);
       const sentence = run && shownSentence(run);
@@ -57,6 +69,15 @@ export function createSentenceBar(store: Store): Part & { readonly element: HTML
       element.ariaLabel = `${LOOK_NAMES[look]}: ${text}`;
     },
   };
+
+  function showIncident(run: Run, { event, sentence, tone }: IncidentResult): void {
+    const { look, name } = TONES[tone];
+    if (element.textContent !== sentence) element.textContent = sentence;
+    shown = { run, event };
+    element.hidden = false;
+    element.className = `sentence-bar ${look}`;
+    element.ariaLabel = `${name}: ${sentence}`;
+  }
 
   function showVerdict(run: Run, verdict: Sentence & ResultBar): void {
     const { event, headline, text } = verdict;

@@ -29,7 +29,9 @@ export function createFindingBar(
       const { run, view } = store;
       const explanation = showsSpans(run) ? run?.explanation : undefined;
       const isNeeded = tabs.shown !== 'chapter' && place === (view.sideOpen && !tabs.isNarrow ? 'tab' : 'picture');
-      const isShown = isNeeded && explanation !== undefined && explanation.findings.length > 0;
+      // The sequence diagram has the finding in its own bar.
+      const hasOwnBar = store.recordingSteps?.incident?.finding !== undefined;
+      const isShown = isNeeded && !hasOwnBar && explanation !== undefined && explanation.findings.length > 0;
       setHidden(element, !isShown);
       if (!isShown) return void render(nothing, element);
       // An open tab has the tab *Findings* next to it.

@@ -3,6 +3,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { join } from 'lit/directives/join.js';
 import { oneLine } from '../../../src/base/wording/text';
+import { lessonOf } from '../../../src/trace/incident/finding-lessons';
 import type { Explanation, Finding } from '../../../src/trace/span-report/explanation';
 import { isSlowerThanUsual, VERDICTS, presentationOf, verdictOf } from '../../../src/trace/span-report/finding-kinds';
 import { findingSelection, opensOnFinding } from '../../../src/trace/span-report/selection';
@@ -11,7 +12,6 @@ import type { FindingPhrase } from '../../../src/trace/span-report/text';
 import type { Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
 import { icon } from '../../ui/icon';
-import { lessonOf } from './finding-lessons';
 import type { Limits } from './limits';
 import { printable } from './span-data';
 
@@ -20,13 +20,14 @@ const INITIAL_FINDINGS = 3;
 
 const lastSelected = new WeakMap<Explanation, number>();
 
-/** `sourceLink` leads to the code of the selected finding. */
+/** `sourceLink` leads to the code of the selected finding. `note` is the start of the leading finding's chapter note. */
 export function findingsSection(
   explanation: Explanation,
   store: Store,
   transport: Transport,
   limits: Limits,
   sourceLink: TemplateResult | undefined,
+  note: TemplateResult | typeof nothing = nothing,
 ): TemplateResult {
   const { findings } = explanation;
   const isRecovered = findings.length > 0 && findings.every((finding) => finding.isRecovered === true);
@@ -34,7 +35,7 @@ export function findingsSection(
   const shown = Math.max(limits.of('findings', INITIAL_FINDINGS), leading + 1);
   const links = (finding: Finding): TemplateResult => {
     const all = [...(sourceLink === undefined ? [] : [sourceLink]), ...lessonLinks(finding, transport)];
-    return all.length === 0 ? html`` : html`<p class="finding-links">${join(all, ' · ')}</p>`;
+    return all.length === 0 ? html`` : html`<p class="finding-links">${join(all, ' · ')}</p>${note}`;
   };
   const item = (finding: Finding, index: number): TemplateResult =>
     findingItem(explanation, store, index, index === leading ? links(finding) : undefined);
@@ -61,7 +62,7 @@ function lessonLinks(finding: Finding, transport: Transport): TemplateResult[] {
 
 /** Returns the finding that was selected last, or else the first. Undefined while the time table leads instead. */
 export function leadingFinding(store: Store, explanation: Explanation): number | undefined {
-  const selected = store.spanSelection?.finding;
+  const selected = store.recordingSteps?.incident?.finding ?? store.spanSelection?.finding;
   if (selected !== undefined) lastSelected.set(explanation, selected);
   return lastSelected.get(explanation) ?? (opensOnFinding(explanation) ? 0 : undefined);
 }

@@ -123,10 +123,12 @@ function sceneOf(
     }
   }
   const { seenBy, placings } = run;
+  const incident = store.recordingSteps?.incident;
   return {
     run: run.number,
     step,
     ...(store.showsStory && !store.filtered ? { story: true } : {}),
+    ...(incident && { story: true, incidentChoice: { finding: incident.finding ?? -1, opened: incident.opened } }),
     ...(run.showsMainPicture === true ? { mainPicture: true } : {}),
     ...(view.tab === 'sequence' && run.showsMainPicture !== true ? { view: view.tab } : {}),
     ...(showsTree(store) ? { tree: { folds: savedFoldsOf(view.tree, view.focusSpan) } } : {}),

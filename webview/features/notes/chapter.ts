@@ -118,6 +118,8 @@ export function createChapter(store: Store, transport: Transport, glossary: Glos
   }
 
   function sectionOf(run: Run): string | undefined {
+    const note = store.recordingSteps?.incident?.note;
+    if (linked === undefined && note !== undefined) return `${note.page}#${note.anchor}`;
     return linked ?? sectionAt(run, isAtEnding(store) ? 'ending' : eventsOfStep(store));
   }
 

@@ -15,6 +15,7 @@ import { stepPosition } from '../../store/steps/step-position';
 import { resultNotes, shownNotes } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
+import { icon } from '../../ui/icon';
 import { resultTemplate } from '../../ui/lesson/lesson-ending';
 import type { Why } from '../causality/why';
 import { isScenarioNote, notesAt } from '../../store/steps/step-notes';
@@ -85,7 +86,7 @@ export function createStepText(store: Store, why: Why): StepText {
     const label = hasRemedies ? 'Why, and what prevents it' : 'Why it happened';
     const canAddNote = columns.length > 0 && info.comparison === undefined;
     return html`${offersWhy ? html`<button class="primary" title="${label} (W)" @click=${askWhy}>${label}</button>` : nothing}
-      ${foldButton(store)}
+      ${stepButtons(store)}${foldButton(store)}
       ${
         canAddNote
           ? html`<button class="add-note" aria-label="Add a note" title="Add a note to this step (A)"
@@ -159,10 +160,20 @@ export function createStepText(store: Store, why: Why): StepText {
   }
 }
 
+/** An incident opens at its result, so *Next* there leads to the first step. */
+function stepButtons({ recordingSteps: steps, view }: Store): TemplateResult | typeof nothing {
+  if (steps?.incident === undefined || steps.count < 2 || !view.sideOpen) return nothing;
+  const isLast = steps.current === steps.count - 1;
+  const forward = (): void => steps.goTo(isLast ? 0 : steps.current + 1);
+  return html`<button class="primary next-step" title=${isLast ? 'Go to the first step (Home)' : 'Step forward (→)'}
+    @click=${forward}>${isLast ? 'From the start' : html`Next${icon('chevron-right')}`}</button>`;
+}
+
 function foldButton({ recordingSteps }: Store): TemplateResult | typeof nothing {
   const repetition = recordingSteps?.repetition;
   if (repetition === undefined) return nothing;
-  const label = repetition.isFolded ? 'Step through each of the repeated spans' : 'Make the repeated spans one step';
+  const foldLabel = recordingSteps!.incident ? 'Fold the opened calls again' : 'Make the repeated spans one step';
+  const label = repetition.isFolded ? 'Step through each of the repeated spans' : foldLabel;
   return html`<button class="link" title=${label} @click=${repetition.toggle}>${repetition.isFolded ? 'Unfold' : 'Fold'} (F)</button>`;
 }
 

@@ -143,7 +143,7 @@ export function createSideArea(services: Services, requestRender: () => void): S
 
   function draw(): void {
     const { run, view } = store;
-    const hasCaption = run !== undefined && showsSpans(run);
+    const hasCaption = run !== undefined && showsSpans(run) && !hasStepsAtSide();
     const host = hasCaption ? captionHost : stepHost;
     if (stepText.element.parentNode !== host) host.append(stepText.element);
     if (hasCaption && captionPx > 0) stepText.render(run, captionPx, heightPx);
@@ -165,6 +165,11 @@ export function createSideArea(services: Services, requestRender: () => void): S
     if (awaitsFigures) return;
     const tabPx = heightPx - (hasCaption ? 0 : stepText.heightPx) - TAB_BAR_PX;
     drawTab(run, tabPx, figuresPx);
+  }
+
+  /** A sequence diagram needs the height, so its steps are beside it, as those of a lesson are. */
+  function hasStepsAtSide(): boolean {
+    return store.recordingSteps?.incident !== undefined && store.view.sideOpen;
   }
 
   /** Renders the selected tab and the figures, which share the height `tabPx`. */

@@ -1,4 +1,4 @@
-/** The switch between the two diagrams, and the menu with the other views of a run. A span trace has only the menu. */
+/** The switch between the two diagrams, and the menu with the other views of a run. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { isDrawnByMermaid } from '../../../src/trace/authored';
@@ -6,6 +6,7 @@ import { grouped } from '../../../src/base/wording/count';
 import type { Store } from '../../store/store';
 import { allowsTimeline, showsTree } from '../../store/view/time-axis';
 import type { Tab } from '../../store/view/view-state';
+import { prefersStory } from '../../store/visibility/story';
 import { WITHOUT_MERGED_TOOLS } from '../../store/steps/paired-steps';
 import { icon } from '../../ui/icon';
 import { closeMenu, menuItem, moveInMenu, placeMenu } from './menu-item';
@@ -23,38 +24,35 @@ interface ViewOption {
 }
 
 const TREE: ViewOption = { name: 'Tree', tab: 'diagram', title: 'The spans, each below its caller' };
-const SEQUENCE: ViewOption = { name: 'Sequence diagram', tab: 'sequence' };
 
 export function viewChoice(store: Store, hasMainPanel: boolean): TemplateResult {
   const options = optionsOf(store);
   const isTree = store.view.tab === 'diagram' && showsTree(store);
-  const hasSwitch = offersSwitch(store);
   // The switch chooses the diagram, and the menu only its events.
-  const keepsSequence = hasSwitch && store.view.tab === 'sequence';
+  const keepsSequence = store.view.tab === 'sequence';
+  const { showsStory } = storyState(store);
   const currentTab = keepsSequence ? 'diagram' : store.view.tab;
   const current = options.find((option) => {
-    const { tab, isStory = store.showsStory } = option;
-    return tab === currentTab && isStory === store.showsStory && (option === TREE) === isTree;
+    const { tab, isStory = showsStory } = option;
+    return tab === currentTab && isStory === showsStory && (option === TREE) === isTree;
   })!;
   const item = (option: ViewOption): TemplateResult =>
     menuItem({
       icon: option === current ? 'check' : 'blank',
       name: option.name,
       ...(option.title !== undefined && { title: option.title }),
-      key: option.tab === 'sequence' ? 'I' : option.isStory === undefined ? '' : 'Y',
+      key: option.isStory === undefined ? '' : 'Y',
       pressed: option === current,
       run(event) {
         closeMenu(event);
-        if (option.tab !== currentTab) store.setView({ tab: option.tab });
-        if (option.tab === 'diagram' && allowsTimeline(store))
+        if (option.tab !== currentTab || option === TREE) store.setView({ tab: option.tab });
+        if (store.view.tab === 'diagram' && allowsTimeline(store))
           store.setView({ spanView: option === TREE ? 'tree' : 'timeline' });
         if (option.isStory !== undefined) setShowStory(store, option.isStory);
       },
     });
-  const label = hasSwitch
-    ? html`<span>View${current === options[0] ? nothing : html`<span class="view-name">: ${current.name}</span>`}</span>`
-    : html`<span class="quiet">View:</span> ${current.name}`;
-  return html`${hasSwitch ? diagramSwitch(store, hasMainPanel) : nothing}<button class="view-choice" popovertarget=${MENU_ID}
+  const label = html`<span>View${current.name === 'Story' || current.name === 'Diagram' ? nothing : html`<span class="view-name">: ${current.name}</span>`}</span>`;
+  return html`${diagramSwitch(store, hasMainPanel)}<button class="view-choice" popovertarget=${MENU_ID}
       aria-label="View: ${current.name}">${label}${icon('chevron-down')}</button>
     <div id=${MENU_ID} class="menu" popover role="group" aria-label="Views" @beforetoggle=${placeMenu} @keydown=${moveInMenu}>
       <section>${options.map(item)}</section>
@@ -62,17 +60,24 @@ export function viewChoice(store: Store, hasMainPanel: boolean): TemplateResult 
     </div>`;
 }
 
-function offersSwitch(store: Store): boolean {
-  return store.run?.info.hasSpans !== true && !allowsTimeline(store);
+/** The sequence diagram of spans folds calls, even if the timeline omits no event. */
+function storyState(store: Store): Pick<Store, 'hasStory' | 'showsStory'> {
+  const selectsCalls = store.view.tab === 'sequence' && allowsTimeline(store);
+  return selectsCalls ? { hasStory: true, showsStory: prefersStory(store.view) } : store;
 }
 
 function diagramSwitch(store: Store, hasMainPanel: boolean): TemplateResult {
   const views = { diagram: 'space-time', sequence: 'sequence', events: undefined } as const;
   const { prefersMessages, tab } = store.view;
-  return viewSwitch(views[tab], mainPanelState(hasMainPanel, prefersMessages !== true), (position) => {
-    if (position === 'panel') store.setView({ tab: tab === 'events' ? 'diagram' : tab, prefersMessages: false });
-    else showMessages(store, position === 'sequence' ? position : 'diagram');
-  });
+  return viewSwitch(
+    views[tab],
+    mainPanelState(hasMainPanel, prefersMessages !== true),
+    (position) => {
+      if (position === 'panel') store.setView({ tab: tab === 'events' ? 'diagram' : tab, prefersMessages: false });
+      else showMessages(store, position === 'sequence' ? position : 'diagram');
+    },
+    allowsTimeline(store),
+  );
 }
 
 function mermaidItem({ run }: Store): TemplateResult | typeof nothing {
@@ -89,7 +94,8 @@ function mermaidItem({ run }: Store): TemplateResult | typeof nothing {
 }
 
 function optionsOf(store: Store): ViewOption[] {
-  const { hasStory, run } = store;
+  const { run } = store;
+  const { hasStory } = storyState(store);
   // The count is hidden in a perspective, because it would reveal how many events are still to come.
   const title =
     run === undefined || run.seenBy !== undefined ? 'All events' : `All ${grouped(run.columns.length)} events`;
@@ -99,12 +105,7 @@ function optionsOf(store: Store): ViewOption[] {
         { name: 'Everything', tab: 'diagram', isStory: false, title },
       ]
     : [{ name: 'Diagram', tab: 'diagram' }];
-  return [
-    ...(allowsTimeline(store) ? [TREE] : []),
-    ...diagrams,
-    ...(offersSwitch(store) ? [] : [SEQUENCE]),
-    { name: 'Event list', tab: 'events' },
-  ];
+  return [...(allowsTimeline(store) ? [TREE] : []), ...diagrams, { name: 'Event list', tab: 'events' }];
 }
 
 /** Switches to the sequence diagram, or back to the diagram. */
@@ -119,7 +120,8 @@ export function showMessages(store: Store, tab: Exclude<Tab, 'events'>): void {
 
 export function toggleStory(store: Store): void {
   if (store.view.tab === 'diagram' && showsTree(store)) return store.setView({ spanView: 'timeline' });
-  if (!store.hasStory)
+  const { hasStory, showsStory } = storyState(store);
+  if (!hasStory)
     return store.refuse(
       store.run?.complete === false
         ? 'The story is available when the run is finished'
@@ -127,7 +129,7 @@ export function toggleStory(store: Store): void {
           ? 'The story of this run already has all events'
           : 'Only two short scenario runs can be compared as stories',
     );
-  setShowStory(store, !store.showsStory);
+  setShowStory(store, !showsStory);
 }
 
 function setShowStory(store: Store, story: boolean): void {

@@ -1,11 +1,13 @@
 /** The selected spans of a span trace. The selection is saved in the view state, and lasts until the next step. */
 import { runToEnd } from '../../../src/base/job';
+import { openingFinding, opensAsSequence } from '../../../src/trace/incident/opening';
 import { focusOn, isInFocus } from '../../../src/trace/span-report/focus';
 import type { Explanation } from '../../../src/trace/span-report/explanation';
 import { findingSelection, initialSelection, rowSelection, timeRows } from '../../../src/trace/span-report/selection';
 import type { SpanSelection } from '../../../src/trace/span-report/selection';
 import { treeRowsOf } from '../../../src/trace/span-report/tree-rows';
 import { stepSelection } from '../../../src/trace/story/span-steps';
+import { incidentState, shownIncident, wantsIncident } from './shown-incident';
 import { setFocus } from './span-focus';
 import type { CurrentStep } from '../steps/current-step';
 import type { StoreState } from '../store-state';
@@ -13,16 +15,28 @@ import { DEFAULT_VIEW } from '../view/view-state';
 import type { SavedSelection } from '../view/view-state';
 import type { VisibilityController } from '../visibility/hidden';
 
-/** Goes to the event `at`, by default to the first one of the first span. */
+/** Goes to the event `at`. By default, that is the marked result of a finding's picture, or else the first span's start. */
 export function selectSpans(state: StoreState, current: CurrentStep, selection: SpanSelection, at?: number): void {
   const spans = state.run?.explanation?.spans;
   const [span] = selection.spans;
   if (spans === undefined || span === undefined) return;
+  if (at === undefined) chooseIncident(state, selection);
   // A span without events, such as one without times, leaves the step unchanged.
-  const event = at ?? spans.firstEvent[span] ?? -1;
+  const event = at ?? resultEvent(state, selection) ?? spans.firstEvent[span] ?? -1;
   const spanKey = state.run?.explanation?.keys?.spans[span];
   const saved = { ...savedOf(selection, span), ...(spanKey !== undefined && { spanKey }) };
   current.goTo(event < 0 ? state.step : event, { selection, saved });
+}
+
+/** A finding selects its picture, and a row of the time table the opening one. Any other selection keeps the picture. */
+function chooseIncident(state: StoreState, { finding, row }: SpanSelection): void {
+  if ((finding ?? row) === undefined) return;
+  state.view = { ...state.view, incident: incidentState(state.run!.explanation!, finding, []) };
+}
+
+function resultEvent({ run, view }: StoreState, { finding }: SpanSelection): number | undefined {
+  const isDrawn = finding !== undefined && wantsIncident(run, view);
+  return isDrawn ? shownIncident(run!, view).incident.result?.event : undefined;
 }
 
 /** Selects the new root. A wider focus selects the previous root instead, so that the user keeps their place. */
@@ -40,6 +54,7 @@ export function explainFrom(state: StoreState, hidden: VisibilityController, cur
  */
 export function startSelection(state: StoreState, hidden: VisibilityController, current: CurrentStep): void {
   const { run } = state;
+  if (run !== undefined && run.info.hasSpans !== true && run.info.authoredLines === undefined) leaveIncident(state);
   if (run?.explanation === undefined) return;
   const { explanation } = run;
   const { trace } = explanation.summary;
@@ -54,6 +69,9 @@ export function startSelection(state: StoreState, hidden: VisibilityController, 
     if (run.explanation.focus !== undefined) hidden.refreshFocus();
     if (current.hasMoved) state.view = { ...state.view, selection: undefined };
     const restored = restore(run.explanation, state.view.selection);
+    // Further spans can change the index of the marked finding.
+    if (restored?.finding !== undefined && state.view.incident?.spans !== explanation.spans.length)
+      chooseIncident(state, restored);
     // A selection that is no step would open the *Span* tab in place of the overview.
     state.spanSelection = restored && explanation.together ? { ...restored, isStep: true } : restored;
     return state.notify('step');
@@ -65,9 +83,34 @@ export function startSelection(state: StoreState, hidden: VisibilityController, 
     selection: undefined,
     timeline: DEFAULT_VIEW.timeline,
     tree: DEFAULT_VIEW.tree,
+    incident: undefined,
   };
+  if (explanation.together === undefined && run.info.comparison === undefined)
+    chooseOpeningTab(state, opensAsSequence(explanation));
   if (current.hasMoved) return;
-  selectSpans(state, current, { ...initialSelection(explanation), ...(isFollowing && { isAutomatic: true }) });
+  const marked = wantsIncident(run, state.view) ? openingFinding(explanation) : undefined;
+  const first = marked === undefined ? initialSelection(explanation) : findingSelection(explanation, marked);
+  selectSpans(state, current, { ...first, ...(isFollowing && { isAutomatic: true }) });
+}
+
+/** *All traces* has no analysis, so it does not keep the view that an incident has opened. */
+function leaveIncident(state: StoreState): void {
+  if (!state.view.openedAsSequence || state.view.traceId === undefined) return;
+  state.view = { ...state.view, traceId: undefined };
+  chooseOpeningTab(state, false);
+}
+
+/** An incident opens as its sequence diagram, and any other trace as its timeline, until the user chooses a view. */
+function chooseOpeningTab(state: StoreState, openedAsSequence: boolean): void {
+  const { view } = state;
+  const hasLeftTab = view.tab !== (view.openedAsSequence ? 'sequence' : 'diagram');
+  if (view.isTabChosen === true || hasLeftTab || view.spanView !== 'auto' || view.axisChosen) {
+    state.view = { ...view, isTabChosen: true };
+    return;
+  }
+  if (openedAsSequence === view.openedAsSequence) return;
+  state.view = { ...view, openedAsSequence, tab: openedAsSequence ? 'sequence' : 'diagram' };
+  state.notify('view');
 }
 
 /** Several requests open as a sequence diagram, beside their overview. One request returns to its view and its span. */

@@ -19,6 +19,9 @@ import type { Run } from '../store';
 import type { StoreState } from '../store-state';
 import { allowsTimeline, showsTimeline, showsTree } from '../view/time-axis';
 import type { VisibilityController } from '../visibility/hidden';
+import { incidentStepping } from './incident-stepping';
+import { shownIncident, wantsIncident } from './shown-incident';
+import type { ShownIncident } from './shown-incident';
 import { selectSpans } from './span-selection';
 import { togetherStepping } from './together-stepping';
 
@@ -39,6 +42,7 @@ export function createSpanStepping(
   let tree: { readonly of: Explanation; readonly steps: RecordingSteps } | undefined;
   let timeline: { readonly inputs: readonly unknown[]; readonly steps: RecordingSteps } | undefined;
   let together: { readonly inputs: readonly unknown[]; readonly steps: RecordingSteps | undefined } | undefined;
+  let sequence: { readonly of: ShownIncident; readonly steps: RecordingSteps } | undefined;
   /** The first span of each unfolded repetition. Unlike its row, the span stays when a received trace grows. */
   let unfolded: { readonly trace: string; readonly spans: readonly number[] } | undefined;
 
@@ -50,8 +54,8 @@ export function createSpanStepping(
       if (run.explanation.together !== undefined) return stepsOfTogether(run, run.explanation.together);
       const shown = { run, view, filtered: hidden.filtered };
       if (view.tab === 'diagram' && showsTree(shown)) return tree?.steps;
-      const showsOperations =
-        view.tab === 'sequence' ? allowsTimeline(shown) : view.tab === 'diagram' && showsTimeline(shown);
+      if (wantsIncident(run, view)) return allowsTimeline(shown) ? stepsOfSequence(run) : undefined;
+      const showsOperations = view.tab === 'diagram' && showsTimeline(shown);
       const showsEverything = run.omitted !== undefined && !hidden.showsStory;
       const isTooLarge = run.explanation.summary.spans > MAX_TIMELINE_SPANS;
       return showsOperations && !showsEverything && !isTooLarge ? stepsOfTimeline(run, run.explanation) : undefined;
@@ -75,6 +79,12 @@ export function createSpanStepping(
     if (together?.inputs.every((input, k) => input === inputs[k]) !== true)
       together = { inputs, steps: togetherStepping(state, current, drawn, isHidden) };
     return together.steps;
+  }
+
+  function stepsOfSequence(run: Run): RecordingSteps {
+    const of = shownIncident(run, state.view);
+    if (sequence?.of !== of) sequence = { of, steps: incidentStepping(state, current, run, of) };
+    return sequence.steps;
   }
 
   function stepsOfTimeline(run: Run, explanation: Explanation): RecordingSteps {

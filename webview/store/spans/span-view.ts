@@ -1,4 +1,4 @@
-/** The saved state of the span tree. */
+/** The saved state of the span tree, and of the sequence diagram of spans. */
 import type { SavedFolds } from '../../../src/trace/span-report/tree-folds';
 
 export const SPAN_VIEWS = ['auto', 'tree', 'timeline'] as const;
@@ -36,4 +36,19 @@ function readFolds(stored: unknown): SavedFolds | undefined {
   if (typeof focus !== 'number' || typeof spans !== 'number' || !Array.isArray(unfolded)) return undefined;
   const keysIn = (list: readonly unknown[]): number[] => list.filter((key) => typeof key === 'number');
   return { focus, spans, unfolded: keysIn(unfolded), ...(Array.isArray(partial) && { partial: keysIn(partial) }) };
+}
+
+/** The finding that the sequence diagram marks, and its opened folds. They apply to one root among this many spans. */
+export interface IncidentState {
+  readonly spans: number;
+  readonly root: number;
+  readonly finding: number | undefined;
+  readonly opened: readonly number[];
+}
+
+export function readIncidentState(stored: unknown): IncidentState | undefined {
+  const { spans, root, finding, opened } = (stored ?? {}) as { readonly [K in keyof IncidentState]?: unknown };
+  if (typeof spans !== 'number' || typeof root !== 'number' || !Array.isArray(opened)) return undefined;
+  const ids = opened.filter((id) => typeof id === 'number');
+  return { spans, root, finding: typeof finding === 'number' ? finding : undefined, opened: ids };
 }

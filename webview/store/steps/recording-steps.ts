@@ -1,4 +1,5 @@
 /** The steps of a recording whose unit is not the event: the operations of a span trace, or the lines of a diagram. */
+import type { Incident, Lead } from '../../../src/trace/incident/incident';
 import type { Move } from './step';
 
 /** All steps are zero-based. The object is replaced when the list of steps changes. */
@@ -13,9 +14,22 @@ export interface RecordingSteps {
   readonly us?: number | undefined;
   /** Set if the current step is a repetition, or is inside one. */
   readonly repetition?: { readonly isFolded: boolean; toggle(): void } | undefined;
+  /** Set for the sequence diagram of a span trace. */
+  readonly incident?: IncidentView;
   stepOf(event: number): number;
   captionOf(step: number): string;
   goTo(step: number): void;
+}
+
+interface IncidentView {
+  /** It also has the current event. */
+  readonly picture: Incident;
+  /** The index of the marked finding, its chapter note, and the IDs of the opened folds. */
+  readonly finding: number | undefined;
+  readonly note: Lead['note'];
+  readonly opened: readonly number[];
+  readonly isAtResult: boolean;
+  openFold(id: number): void;
 }
 
 /** Returns false for a move by events, such as the one to the next fault. */

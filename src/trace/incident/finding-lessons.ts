@@ -1,7 +1,7 @@
 /** The chapter note and the bundled scenario that explain a finding. Many findings, such as an exception, have none. */
-import type { Finding, KnownFault } from '../../../src/trace/span-report/explanation';
-import { CONFLICT_NOTES, POOL_NOTE } from '../../../src/trace/span-report/overlaps';
-import type { BackgroundNote } from '../../../src/trace/span-report/overlaps';
+import type { Finding, KnownFault } from '../span-report/explanation';
+import { CONFLICT_NOTES, POOL_NOTE } from '../span-report/overlaps';
+import type { BackgroundNote } from '../span-report/overlaps';
 
 interface Lesson extends BackgroundNote {
   /** The scenario, as a link relative to the page. */

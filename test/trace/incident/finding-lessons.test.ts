@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { pathOfPage, resolveLink } from '../../../src/notes/markdown/links';
 import { readPage } from '../../../src/notes/markdown/pages';
-import { LESSONS, lessonOf } from '../../../webview/features/explain/finding-lessons';
+import { LESSONS, lessonOf } from '../../../src/trace/incident/finding-lessons';
 import { root } from '../../bundled';
 import type { SpanSketch } from '../../diagram/timeline/drawn';
 import { linkedScenarioPaths } from '../../notes/linked-scenarios';
