@@ -17,6 +17,7 @@ export const LESSONS = {
   lostReply: lesson('Lost requests and replies', NETWORKS, 'indistinguishable-failures', 'ch8/cannot-tell-apart'),
   crash: lesson('Crashed servers', NETWORKS, 'node-crash', 'ch8/shop-down'),
   idempotency: lesson('Retries and idempotency keys', NETWORKS, 'idempotency-keys', 'ch8/reply-lost-with-key'),
+  redelivery: lesson('At-least-once delivery', NETWORKS, 'offset-commits', 'ch8/reply-lost-with-key'),
   atomicity: lesson('Atomicity', 'ch7/transfer', 'atomicity', 'ch7/transfer-crash'),
   queries: lesson('N+1 queries', RESPONSE_TIME, 'n1-queries', 'ch1-4/n-plus-one'),
   hedging: lesson('Hedged requests', RESPONSE_TIME, 'hedged-requests', 'ch1-4/fan-out-hedged'),
@@ -49,7 +50,8 @@ export function lessonOf(finding: Finding): Lesson | undefined {
       if (finding.cancellation === undefined) return finding.fault && FAULT_LESSONS[finding.fault];
       return finding.cancellation.responses === 1 ? LESSONS.hedging : LESSONS.quorums;
     case 'retry':
-      return finding.fault && FAULT_LESSONS[finding.fault];
+      if (finding.fault !== undefined) return FAULT_LESSONS[finding.fault];
+      return finding.queued && (finding.queued.published > 1 ? LESSONS.idempotency : LESSONS.redelivery);
     case 'late':
       return finding.isDisconnected ? LESSONS.lostReply : LESSONS.lateReply;
     case 'duplicate':
