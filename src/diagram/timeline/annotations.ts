@@ -3,7 +3,7 @@ import { formatDuration } from '../../base/wording/duration';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
 import type { Explanation, Finding, LateFinding, RetryFinding, Write } from '../../trace/span-report/explanation';
 import { TRACE_STATUSES, VERDICTS } from '../../trace/span-report/finding-kinds';
-import { attemptChains, errorsIn } from '../../trace/span-report/finding-spans';
+import { errorsIn, numberedAttempts } from '../../trace/span-report/finding-spans';
 import { spanLabel } from '../../trace/span-report/operation';
 import { ownName } from '../../trace/span-report/party-names';
 import { reasonLabels } from '../../trace/span-report/reason-labels';
@@ -128,14 +128,12 @@ export function* annotationsOf(explanation: Explanation, bars: Bars): Generator<
   }
 
   function addAttempts(finding: RetryFinding): void {
-    const noun = finding.delivery === undefined ? 'attempt' : 'delivery';
-    for (const chain of attemptChains(finding))
-      for (const [k, span] of chain.entries()) {
-        const bar = barOfSpan(bars, span);
-        if (bar >= 0) attempts.set(bar, { number: k + 1, noun: chain === finding.spans ? noun : 'attempt' });
-        const error = explanation.errors[explanation.errorOfSpan[span] ?? -1];
-        addError([span], error && shortErrorLine(error));
-      }
+    for (const { span, number, noun } of numberedAttempts(finding)) {
+      const bar = barOfSpan(bars, span);
+      if (bar >= 0) attempts.set(bar, { number, noun });
+      const error = explanation.errors[explanation.errorOfSpan[span] ?? -1];
+      addError([span], error && shortErrorLine(error));
+    }
   }
 
   function addDelays({ spans: servers, ends, isRecovered, isDisconnected }: LateFinding): void {

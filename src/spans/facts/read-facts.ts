@@ -13,6 +13,7 @@ import type { Fields, Vocabulary } from './vocabulary';
 
 const CURRENT = vocabularyOf(DIALECTS);
 const known = createHiddenField<Span, SpanFacts>();
+const knownOfLink = createHiddenField<Link, MessageFacts | undefined>();
 
 /** Returns the facts of a span that no longer changes. A copy of the span is read again, unless `withFacts` made it. */
 export function factsOf(span: Span): SpanFacts {
@@ -75,12 +76,18 @@ export function readIsEnqueue(span: Span): boolean {
 }
 
 /** Returns what a link of a consumer records about its message. The consumer's span has what all its messages share. */
-export function linkedMessageFacts({ attributes }: Link, consumer: Span): MessageFacts | undefined {
+export function linkedMessageFacts(link: Link, consumer: Span): MessageFacts | undefined {
+  // Each request of a batch asks for all its links.
+  let facts = knownOfLink.get(link);
+  if (facts === undefined) knownOfLink.set(link, (facts = readLinkedMessage(link, consumer)));
+  return facts;
+}
+
+function readLinkedMessage({ attributes }: Link, consumer: Span): MessageFacts | undefined {
   const own = factsOf(consumer).message;
-  const shared = own && { ...own, id: undefined, isOffset: false, deliveryCount: undefined };
-  if (attributes === undefined) return shared;
-  const fieldsOfLink = CURRENT.fieldsOf({ ...consumer, attributes });
-  const hasId = (fieldsOfLink.values[FIELD.messageId] ?? fieldsOfLink.values[FIELD.offset]) !== undefined;
+  if (attributes === undefined) return own && { ...own, id: undefined, isOffset: false, deliveryCount: undefined };
+  const { values } = CURRENT.fieldsOf({ ...consumer, attributes });
+  const hasId = (values[FIELD.messageId] ?? values[FIELD.offset]) !== undefined;
   const joined = { ...consumer, attributes: { ...consumer.attributes, ...attributes } };
   const facts = readMessage(joined, CURRENT.fieldsOf(joined));
   return hasId ? facts : facts && { ...facts, id: undefined, isOffset: false };

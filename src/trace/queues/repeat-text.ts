@@ -32,6 +32,6 @@ export function evidenceSentences({ delivered, numbers, missing, mayBeBroadcast 
     sentences.push(
       `The consumer recorded that count, and ${grouped(unrecorded)} of the deliveries ${unrecorded === 1 ? 'is' : 'are'} not in this trace.`,
     );
-  if (mayBeBroadcast) sentences.push('Each delivery went to another instance, so it may also be a broadcast.');
+  if (mayBeBroadcast) sentences.push('The deliveries went to different instances, so a broadcast is also possible.');
   return sentences;
 }

@@ -22,9 +22,27 @@ export function spansNamedBy(finding: Finding): (readonly number[])[] {
   return [...writes.map((each) => each.spans), spans];
 }
 
-/** Returns the attempts of the retried call, and those of each retry inside it. */
-export function attemptChains({ spans, nested }: RetryFinding): (readonly number[])[] {
-  return [spans, ...nested.flatMap(({ chains }) => chains)];
+interface NumberedAttempt {
+  readonly span: number;
+  readonly number: number;
+  readonly count: number;
+  readonly noun: 'attempt' | 'delivery';
+}
+
+/** Returns the attempts of the retried call, and those of each retry inside it. A delivery has the number of its message. */
+export function numberedAttempts({ spans, nested, delivery, queued }: RetryFinding): NumberedAttempt[] {
+  const attempts = (chain: readonly number[]): NumberedAttempt[] =>
+    chain.map((span, k) => ({ span, number: k + 1, count: chain.length, noun: 'attempt' }));
+  const own =
+    delivery === undefined || queued === undefined
+      ? attempts(spans)
+      : spans.map((span, k): NumberedAttempt => ({
+          span,
+          number: queued.numbers[k]!,
+          count: queued.delivered,
+          noun: 'delivery',
+        }));
+  return [...own, ...nested.flatMap(({ chains }) => chains.flatMap(attempts))];
 }
 
 /** The finding has the order of the attempts, but the first attempt may write last. */

@@ -33,7 +33,8 @@ const LIMIT_TEXTS: { readonly [L in SpanLimit]: string } = {
   openConnections: `A request has ${over('openConnections')} open connections, so a write may be assigned to the wrong transaction.`,
   preparedWrites: `A request prepared ${over('preparedWrites')} writes, so the earliest ones were not checked.`,
   callers: `A call has ${over('callers')} nested requests around it, so the outermost ones were not checked for its writes.`,
-  orphanPairs: 'Too many spans lack their parent, so their writes were not assigned to the failed calls.',
+  orphanPairs:
+    'Too many spans lack their parent, so their writes were not assigned to the failed calls or to messages.',
   errorChain: `An error passed through ${over('errorChain')} spans without a message, so its cause may be wrong.`,
   endedCalls: `A cancelled call ended together with ${over('endedCalls')} calls, so the call that caused the cancellation may be missed.`,
   wrappers: `A cancelled call has ${over('wrappers')} inner spans around it, so the outermost ones may count as failures.`,

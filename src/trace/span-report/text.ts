@@ -431,7 +431,7 @@ function duplicateMessageText(queued: MessageRepeat, runs: number): string {
 }
 
 function messageText({ name, id }: MessageRepeat): string {
-  return `message ${shortName(name)}${id === undefined ? '' : ` ${quote(id)}`}`;
+  return `${shortName(name)} message ${id === undefined ? '' : quote(id)}`.trim();
 }
 
 /** Returns the sentences that say why a message was repeated, and what its counts rest on. */
@@ -560,9 +560,9 @@ function retryPhrase(finding: RetryFinding): FindingPhrase {
 }
 
 function republishedPhrase(service: string, queued: MessageRepeat): FindingPhrase {
-  const id = queued.id === undefined ? '' : ` with the ID ${quote(queued.id)}`;
-  const after = [` ${timesText(queued.published)}${id}.`, ...repeatSentences(queued)].join(' ');
-  return { before: `${service} published the message `, subject: shortName(queued.name), after };
+  const id = queued.id === undefined ? '' : ` ${quote(queued.id)}`;
+  const after = [` message${id} ${timesText(queued.published)}.`, ...repeatSentences(queued)].join(' ');
+  return { before: `${service} published the `, subject: shortName(queued.name), after };
 }
 
 /** States the peer and the result of each attempt. Consecutive attempts that agree share a sentence. */

@@ -1,7 +1,7 @@
 /** Indexes the findings by span, for the steps of a span trace. */
 import type { Cancellation, Explanation, FailureFinding, Finding, LateFinding } from '../span-report/explanation';
 import type { RecordedFinding, RepeatedOperation } from '../span-report/explanation';
-import { attemptChains, runsInOrder } from '../span-report/finding-spans';
+import { numberedAttempts, runsInOrder } from '../span-report/finding-spans';
 
 interface Ordinal {
   /** 1-based. */
@@ -61,8 +61,7 @@ function indexFindings({ findings, spans, root, focus }: Explanation): ReadonlyM
   function addRepeats(finding: Finding): void {
     if (finding.kind === 'retry') {
       const { isProven } = finding;
-      for (const chain of attemptChains(finding))
-        chain.forEach((span, k) => (of(span).attempt = { number: k + 1, count: chain.length, isProven }));
+      for (const { span, number, count } of numberedAttempts(finding)) of(span).attempt = { number, count, isProven };
     }
     for (const operation of finding.operations ?? []) {
       const runs = runsInOrder(spans, operation);

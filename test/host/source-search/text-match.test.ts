@@ -202,6 +202,23 @@ describe('the nearest entry point', () => {
     ]);
   });
 
+  test('is the line that consumes a message, and a publish has the line that publishes it', () => {
+    const exchange = { 'messaging.destination.name': 'shop' };
+    const publish: TestSpan = {
+      kind: 'producer',
+      attributes: { ...exchange, 'messaging.rabbitmq.routing_key': 'order.paid' },
+    };
+    const chain: TestSpan[] = [route('POST /orders'), publish, { kind: 'consumer', attributes: exchange }];
+    const [publishes, binds] = [
+      "channel.publish('shop', 'order.paid', body)",
+      "channel.bindQueue(q, 'shop', 'order.paid')",
+    ];
+    const other = "channel.bindQueue(q, 'shop', 'order.rejected')";
+    expectMatches(chain, { 'a.js': `${publishes}\n${other}\n${binds} MATCH` });
+    expectMatches(chain, { 'a.js': `${publishes}\nchannel.bindQueue(q, 'shop', 'order.*') MATCH` });
+    expectMatches(chain.slice(0, 2), { 'a.js': `${publishes} MATCH\n${binds}` });
+  });
+
   test('is the queue of a consumer, the method of a server, or the name of a span', () => {
     expectMatches(enqueued({ 'messaging.destination.name': 'mails' }), { 'a.js': `new Worker('mails') MATCH\nmails` });
     expectMatches([{ kind: 'server', attributes: { 'rpc.method': 'Reserve' } }], {

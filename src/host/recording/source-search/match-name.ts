@@ -5,10 +5,11 @@ import type { Matcher, TextMatch } from './text-match';
 const QUOTES = ['"', "'", '`'];
 /** The text before the name of a function, a method or a class in its definition. */
 const DEFINITION = /(?:\b(?:def|function|func|fun|fn|class)|\bfunc \(.*\)|\b(?:public|override) [^=(]*) $/;
+const PUBLISHES = /(?:publish|send|produce|emit|enqueue)\w*\(/i;
 const STARTS_SPAN = /span|trace|activity/i;
 
 /** Matches a name as a whole string literal. */
-export function literalMatcher(name: string): Matcher {
+function literalMatcher(name: string): Matcher {
   return function* match({ text }): Generator<TextMatch> {
     for (const start of occurrencesOf(name, text)) {
       const end = start + name.length;
@@ -16,6 +17,13 @@ export function literalMatcher(name: string): Matcher {
       if (isLiteral && !isInCommentLine(text, start)) yield { start, end, score: 0 };
     }
   };
+}
+
+/** The producer and the consumer of a message both have its name, so the call on the line tells them apart. */
+export function messageMatcher(name: string, side: 'producer' | 'consumer'): Matcher {
+  const literals = literalMatcher(name);
+  const isOwnSide = (line: string): boolean => PUBLISHES.test(line) === (side === 'producer');
+  return (file) => [...literals(file)].filter(({ start }) => isOwnSide(lineBefore(file.text, start)));
 }
 
 /** The name of a span may be any word, so its line must also mention tracing. */

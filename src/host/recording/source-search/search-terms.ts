@@ -6,7 +6,7 @@ import type { Explained, SpanDetail } from '../../../trace/span-report/explained
 import { SPAN_ROLE } from '../../../trace/span-report/explanation';
 import type { SpanTable } from '../../../trace/span-report/explanation';
 import { functionMatcher, recordedFunctionIn } from './match-function';
-import { handlerMatcher, literalMatcher, spanNameMatcher } from './match-name';
+import { handlerMatcher, messageMatcher, spanNameMatcher } from './match-name';
 import { routeMatcher } from './match-route';
 import { statementMatcher } from './match-statement';
 import type { Matcher } from './text-match';
@@ -25,15 +25,18 @@ const MAX_FUNCTIONS = 3;
 const MAX_RELATED_SPANS = 50;
 
 export function searchTermsOf(explained: Explained, span: number): SearchTerm[] {
-  const { spans } = explained.explanation;
+  const { spans, messages } = explained.explanation;
   const { name } = explained.detail(span);
   const entry = entryPointOf(spans, span);
   const isInnerSpan = spans.role[span] === SPAN_ROLE.internal && span !== entry;
+  const published = messages.find(({ publishes }) => publishes.some((each) => each.span === span));
+  const delivered = messages.find(({ deliveries }) => deliveries.some((each) => each.span === entry));
   return [
+    ...termOf('message', published?.name, (text) => messageMatcher(text, 'producer')),
     ...termOf('statement', operationAt(explained, span).db?.query, statementMatcher),
     ...termOf('span name', isInnerSpan ? name : undefined, spanNameMatcher),
     ...functionTermsOf(spansAround(spans, span, entry).map((each) => explained.detail(each))),
-    ...entryTermsOf(explained.detail(entry), operationAt(explained, entry), spans.role[entry]!),
+    ...entryTermsOf(explained.detail(entry), operationAt(explained, entry), spans.role[entry]!, delivered?.name),
   ];
 }
 
@@ -67,17 +70,25 @@ function functionTermsOf(details: readonly SpanDetail[]): SearchTerm[] {
     .flatMap(([text, each]) => termOf('function', text, () => functionMatcher(each)));
 }
 
-function entryTermsOf(detail: SpanDetail, facts: OperationFacts, role: number): SearchTerm[] {
+function entryTermsOf(detail: SpanDetail, facts: OperationFacts, role: number, message?: string): SearchTerm[] {
   const terms =
     role === SPAN_ROLE.server
       ? serverTermsOf(detail.name, facts)
       : role === SPAN_ROLE.consumer
-        ? [
-            ...termOf('task', facts.message?.task, handlerMatcher),
-            ...termOf('queue', facts.message?.queue, literalMatcher),
-          ]
+        ? consumerTermsOf(facts, message === detail.name ? undefined : message)
         : [];
   return terms.length > 0 ? terms : termOf('span name', detail.name, spanNameMatcher);
+}
+
+/** The name of the message may come from its publish, because some consumers record only their queue. */
+function consumerTermsOf({ message }: OperationFacts, name: string | undefined): SearchTerm[] {
+  const { task, queue } = message ?? {};
+  const matcherOf = (text: string): Matcher => messageMatcher(text, 'consumer');
+  return [
+    ...termOf('task', task, handlerMatcher),
+    ...termOf('message', name === task || name === queue ? undefined : name, matcherOf),
+    ...termOf('queue', queue, matcherOf),
+  ];
 }
 
 function serverTermsOf(name: string, { rpc, http }: OperationFacts): SearchTerm[] {
