@@ -5,6 +5,7 @@
 import { isolateRtl } from '../../base/wording/bidi';
 import { ordinal } from '../../base/wording/count';
 import { formatDuration } from '../../base/wording/duration';
+import { timesText } from '../queues/repeat-text';
 import { SPAN_FLAG } from '../span-report/explanation';
 import type { Explanation } from '../span-report/explanation';
 import { REASON_LABEL_CHARS, shortReason } from '../span-report/short-reason';
@@ -100,11 +101,12 @@ function happeningsOf(all: Rows, drawn: readonly Row[], lead: Lead, counts: Read
   const repetitions = repetitionTexts(all, lead);
   return drawn.flatMap((row) => {
     const count = counts.get(row) ?? 1;
-    const isNotable = count > 1 || requests.has(row.span) || requests.has(row.handler);
+    const failure = failureOf(all, row, count, errorAt);
+    const isNotable = (count > 1 && failure.length === 0) || requests.has(row.span) || requests.has(row.handler);
     const own = count === 1 ? repetitions.get(row) : undefined;
     const text = own ?? (isNotable ? `${wordsOf(all, row).action(count)}.` : undefined);
     const start: Happening[] = text === undefined ? [] : [{ row, span: row.span, at: 'start', text }];
-    return [...start, ...failureOf(all, row, count, errorAt), ...lateReplyOf(all, row)];
+    return [...start, ...failure, ...lateReplyOf(all, row)];
   });
 }
 
@@ -144,7 +146,7 @@ function repetitionTexts(all: Rows, { numbered = [], executions = [] }: Lead): M
 function failureOf(all: Rows, row: Row, count: number, errorAt: (span: number) => string): Happening[] {
   const { flags } = all.explanation.spans;
   const { actor, callee, name } = wordsOf(all, row);
-  const each = count > 1 ? ' each time' : '';
+  const each = count > 1 ? ` ${timesText(count)}` : '';
   if (row.call?.kind === 'call' && (flags[row.span]! & SPAN_FLAG.abandoned) !== 0) {
     const after =
       hasTimes({ flags }, row.span) && count === 1

@@ -156,3 +156,42 @@ test('the step, the selection and the focus keep their span when the file is reo
   const reloaded = await show(storeOf(readViewState(JSON.parse(JSON.stringify(store.view)))), 5);
   expect([stateOf(await show(store, 5)), stateOf(reloaded)]).toEqual([before, before]);
 });
+
+test('an incident opens as its sequence diagram, and the next trace as its timeline, until the user chooses', async () => {
+  const store = storeOf();
+  const tabsOf = async (...runs: number[]): Promise<string[]> => {
+    const tabs: string[] = [];
+    for (const run of runs) tabs.push((await show(store, run)).view.tab);
+    return tabs;
+  };
+  expect(await tabsOf(1, 3, 1)).toEqual(['sequence', 'diagram', 'sequence']);
+  store.setView({ tab: 'diagram' });
+  expect(await tabsOf(3, 1)).toEqual(['diagram', 'diagram']);
+  store.setView({ tab: 'sequence' });
+  expect(await tabsOf(3, 1, 3)).toEqual(['sequence', 'sequence', 'sequence']);
+});
+
+test('a finding selects its picture, which stays during its steps and after a reload', async () => {
+  const store = await show(storeOf(), 1);
+  const resultOf = ({ recordingSteps }: Store) => recordingSteps!.incident!.picture.result!;
+  const first = resultOf(store);
+  expect([store.step, store.recordingSteps!.current]).toEqual([first.event, store.recordingSteps!.count - 1]);
+  store.selectSpans(findingSelection(store.run!.explanation!, 1));
+  const second = resultOf(store);
+  expect([store.step, second.label === first.label]).toEqual([second.event, false]);
+  store.move('first');
+  const reloaded = await show(storeOf(readViewState(JSON.parse(JSON.stringify(store.view)))), 1);
+  expect([resultOf(store), resultOf(reloaded), reloaded.recordingSteps!.current]).toEqual([second, second, 0]);
+});
+
+test('the sequence diagram draws a folded event while it is the current one, and always if it has a note', async () => {
+  const store = await show(storeOf(), 1);
+  const isDrawn = (event: number): boolean => store.recordingSteps!.incident!.picture.events.includes(event);
+  const folded = store.run!.explanation!.spans.firstEvent.find((event) => event >= 0 && !isDrawn(event))!;
+  store.goTo(folded);
+  expect(isDrawn(folded)).toBe(true);
+  store.move('last');
+  expect(isDrawn(folded)).toBe(false);
+  store.receive({ type: 'annotations', run: 1, notes: [{ event: folded, text: 'Look here.' }], verdicts: [] } as never);
+  expect(isDrawn(folded)).toBe(true);
+});
