@@ -72,7 +72,7 @@ export function* linkSpans(
     byService,
   );
   yield;
-  const recordedPairs = yield* pairSpans(recorded, ids, lanes);
+  const recordedPairs = yield* pairSpans(recorded, ids, lanes, hasEarlierRules);
   const marked = hasEarlierRules ? recorded : withTriggeredWork(recorded, recordedPairs, lanes);
   const pairs = marked === recorded ? recordedPairs : yield* pairSpans(marked, ids, lanes);
   const spans = hasEarlierRules ? recorded : withCancelledCalls(marked, pairs);

@@ -31,7 +31,12 @@ export interface SpanPairs {
   readonly paired: Uint8Array;
 }
 
-export function* pairSpans(spans: readonly Span[], ids: SpanIds, { of: lane }: Lanes): Generator<void, SpanPairs> {
+export function* pairSpans(
+  spans: readonly Span[],
+  ids: SpanIds,
+  { of: lane }: Lanes,
+  hasEarlierRules = false,
+): Generator<void, SpanPairs> {
   const parents = new Int32Array(spans.length).fill(-1);
   const servers = new Map<number, number[]>();
   const producers = new Map<number, number[]>();
@@ -111,10 +116,16 @@ export function* pairSpans(spans: readonly Span[], ids: SpanIds, { of: lane }: L
     const known = new Set(producers.get(consumer));
     for (const { trace, id } of spans[consumer]!.links) {
       const poll = pollOf.get(`${trace} ${id}`);
-      const producer = findSpan(trace, id, 'producer');
+      const producer = findSpan(trace, id, 'producer') ?? findEnqueue(trace, id);
       if (poll !== undefined) polled.set(consumer, { poll, producer: producer ?? -1 });
       else if (producer !== undefined && known.size < known.add(producer).size) addPair(producers, consumer, producer);
     }
+  }
+
+  /** Several vendors record a send as a call to the queue. */
+  function findEnqueue(trace: string, id: string): number | undefined {
+    const call = hasEarlierRules ? undefined : findSpan(trace, id, 'client');
+    return call !== undefined && isEnqueue(spans[call]!) ? call : undefined;
   }
 
   function addPair(into: Map<number, number[]>, key: number, value: number): void {

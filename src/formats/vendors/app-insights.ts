@@ -14,12 +14,15 @@ import { TOO_MANY_SPANS, hasTooManyRows } from '../spans/span-limit';
 import type { Span } from '../../spans/span';
 import { dateOrderOf } from './date-order';
 import type { DateOrder } from './date-order';
+import { linkRecords, linkTo, withLinks } from './links';
 import { dateOf, flatAttributes, itemsUnder, spanWith, spansOfItems, vendorFormat } from './spans';
 import type { VendorContext, VendorFormat } from './spans';
 
 /** Dependency types, as the Application Insights SDKs and the OpenTelemetry exporters write them. */
 const QUEUE_TYPE = /queue|service ?bus|event ?(?:hub|grid)|kafka|rabbitmq|jms|amqp/i;
 const DATABASE_TYPE = /sql|postgres|mongo|redis|oracle|cassandra|^db$/i;
+
+const HTTP_REQUEST_NAME = /^(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)\b/;
 
 const UNKNOWN_DATE_ORDER =
   'No date is shown, because the dates of this file can start with the day or with the month. Export the result as JSON to see them.';
@@ -129,7 +132,7 @@ function spanOf(row: JsonObject, { origin, process }: VendorContext, order: Date
   const trace = text('operationid')!;
   const failed = row['success'] === false || /^false$/i.test(text('success') ?? '');
   const properties = propertiesOf(firstOf(row, ['properties', 'customdimensions']));
-  return spanWith({
+  const span = spanWith({
     trace,
     id: text('id')!,
     parent: parent === trace ? undefined : parent,
@@ -151,6 +154,11 @@ function spanOf(row: JsonObject, { origin, process }: VendorContext, order: Date
     failed,
     message: failed ? failureMessage(properties, code) : undefined,
   });
+  const links = linkRecords(properties['_MS.links']).flatMap((link) =>
+    linkTo(firstOf(link, ['operation_Id', 'operation_id']), link['id']),
+  );
+  // The handler of a message is a request without a URL.
+  return withLinks(span, links, text('url') === undefined && !HTTP_REQUEST_NAME.test(span.name));
 }
 
 /** Returns the result code if it is an HTTP status. Databases and RPC systems have their own codes. */

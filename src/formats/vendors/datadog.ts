@@ -1,11 +1,13 @@
 /** Reader for Datadog traces: lists of spans with 64-bit numeric ids, or the response of a span search. */
+import { memoize } from '../../base/structures/memoize';
 import { asJsonObject, firstOf, isJsonObject, lowerCaseOf, numberOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
 import { lacksOwnProcess } from '../responses/parents';
 import { readFacts } from '../../spans/facts/read-facts';
 import { recordedFacts } from '../../spans/facts/recorded-facts';
 import { textOf } from '../../spans/attributes';
-import type { Attributes, Origin, Span, SpanKind } from '../../spans/span';
+import type { Attributes, Link, Origin, Span, SpanKind } from '../../spans/span';
+import { linkRecords, linkTo, withLinks } from './links';
 import { dateOf, flatAttributes, itemsUnder, secondsOf, spanWith, vendorFormat } from './spans';
 import type { VendorContext } from './spans';
 
@@ -36,7 +38,13 @@ export const datadog = vendorFormat({
     (/^\d+ \d+$/.test(`${stringOf(span['trace_id'])} ${stringOf(span['span_id'])}`) &&
       (typeof span['type'] === 'string' || Object.keys(span).every((key) => TRACER_KEY.test(key)))),
   knownKeys: ['status', 'attributes', 'tags', 'resource', 'service'],
-  converter: (context) => (span) => [spanOf(span, context)],
+  converter(context, records) {
+    const traceIds = memoize<void, ReadonlyMap<string, string>>(() => traceIdsByLowerHalf(records));
+    return (record) => {
+      const span = spanOf(record, context);
+      return [withLinks(span, linksOf(record, span.attributes, traceIds))];
+    };
+  },
   inheritsProcess: (span, parent) => lacksOwnProcess(span, parent) || isLibraryCall(span, parent),
 });
 
@@ -93,6 +101,28 @@ function spanOf(record: JsonObject, { origin, process }: VendorContext): Span {
       textOf(tags, 'error.message') ?? textOf(tags, 'error.msg') ?? stringOf(firstOf(error, ['message', 'type'])),
   });
   return kind === 'client' && readFacts(span).peer === undefined && service !== '' ? { ...span, peer: service } : span;
+}
+
+/** A tracer sends its links in the field `span_links`, or as JSON in a tag. Their IDs are decimal, or else padded hex. */
+function linksOf(record: JsonObject, tags: Attributes, traceIds: () => ReadonlyMap<string, string>): Link[] {
+  const links = linkRecords(record['span_links'] ?? tags['_dd.span_links'] ?? tags['span_links']);
+  return links.flatMap((link) => {
+    const [trace = '', id = ''] = [stringOf(link['trace_id']), stringOf(link['span_id'])];
+    const isHex = trace.length === 32 || /[a-f]/i.test(trace + id);
+    const lowerHalf = isHex ? decimalOfHex(trace) : trace;
+    return linkTo(traceIds().get(lowerHalf) ?? lowerHalf, isHex ? decimalOfHex(id) : id, link['attributes']);
+  });
+}
+
+/** A search result has a trace ID of 128 bits in hex. */
+function traceIdsByLowerHalf(records: readonly JsonObject[]): Map<string, string> {
+  const ids = new Set(records.map((record) => stringOf(record['trace_id']) ?? ''));
+  return new Map([...ids].filter((id) => id.length === 32).map((id) => [decimalOfHex(id), id]));
+}
+
+/** Converts the lower 64 bits. Returns '' for any other text. */
+function decimalOfHex(hex: string): string {
+  return /^[\da-f]+$/i.test(hex) ? String(BigInt(`0x${hex.slice(-16)}`)) : '';
 }
 
 function kindOf(tags: Attributes, type: string): SpanKind {

@@ -1,8 +1,9 @@
 /** Reader for Elastic APM transactions and spans, as stored documents or as a search response. */
 import { addTo } from '../../base/structures/collections';
-import { asJsonObject, isJsonObject, lowerCaseOf, numberOf, stringOf } from '../plain';
+import { asJsonObject, isJsonObject, listOf, lowerCaseOf, numberOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
-import type { Span, SpanKind, SpanNote } from '../../spans/span';
+import type { Link, Span, SpanKind, SpanNote } from '../../spans/span';
+import { linkRecords, linkTo, withLinks } from './links';
 import { dateOf, flatAttributes, itemsUnder, spanWith, vendorFormat } from './spans';
 import type { VendorContext } from './spans';
 
@@ -29,7 +30,7 @@ export const elastic = vendorFormat({
     return (record) => {
       const span = spanOf(record, context);
       const errorRecords = errors.get(record)?.map((error) => errorOf(error, context));
-      return [errorRecords === undefined ? span : { ...span, errorRecords }];
+      return [withLinks(errorRecords === undefined ? span : { ...span, errorRecords }, linksOf(record))];
     };
   },
 });
@@ -111,6 +112,14 @@ function spanOf(record: JsonObject, { origin, process }: VendorContext): Span {
     outcomeUnknown: outcome === 'unknown',
     message: text('error.message') ?? text('error.exception.message'),
   });
+}
+
+/** A transaction has its links under `span.links` too. Under `fields`, their IDs are in two parallel lists. */
+function linksOf(record: JsonObject): Link[] {
+  const links = linkRecords(record['span.links'] ?? asJsonObject(record['span'])['links']);
+  if (links.length > 0) return links.flatMap((link) => linkTo(getPath(link, 'trace.id'), getPath(link, 'span.id')));
+  const [traces, ids] = [listOf(record['span.links.trace.id']), listOf(record['span.links.span.id'])];
+  return traces.length === ids.length ? traces.flatMap((trace, n) => linkTo(trace, ids[n])) : [];
 }
 
 /** Looks up a dotted path in nested objects or flat keys. A list, as under `fields`, yields its first item. */

@@ -2,7 +2,8 @@
 import { asJsonObject, firstOf, isJsonObject, listOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
 import { hostOf } from '../../spans/urls';
-import type { Attributes, Origin, Process, Span, SpanKind } from '../../spans/span';
+import type { Attributes, Link, Origin, Process, Span, SpanKind } from '../../spans/span';
+import { linkRecords, linkTo, withLinks } from './links';
 import { flatAttributes, itemsUnder, secondsOf, spanWith, vendorFormat } from './spans';
 import type { VendorContext } from './spans';
 
@@ -60,6 +61,7 @@ function* spansOf(event: JsonObject, context: VendorContext): Generator<Span | u
     op: trace['op'],
     status: trace['status'],
     data: trace['data'],
+    links: trace['links'],
     start_timestamp: event['start_timestamp'] ?? event['startTimestamp'],
     timestamp: event['endTimestamp'] ?? event['timestamp'],
     description: event['transaction'] ?? event['title'],
@@ -83,7 +85,7 @@ function spanOf(span: JsonObject, { traceId, process, pageHost, origin }: Transa
       attributes,
       flatAttributes({ 'db.system': attributes['db.system'] ?? 'database', 'db.query.text': description }),
     );
-  return spanWith({
+  const converted = spanWith({
     trace: stringOf(span['trace_id']) ?? traceId,
     id: stringOf(span['span_id']) ?? '',
     parent: stringOf(span['parent_span_id']),
@@ -97,6 +99,13 @@ function spanOf(span: JsonObject, { traceId, process, pageHost, origin }: Transa
     outcomeUnknown: status === 'unknown',
     message: status === 'ok' ? undefined : status,
   });
+  return withLinks(converted, linkRecords(span['links']).flatMap(causalLink));
+}
+
+/** A browser links each trace to the previous one of its session, which has not caused it. */
+function causalLink({ trace_id: trace, span_id: id, attributes }: JsonObject): Link[] {
+  const type = stringOf(asJsonObject(attributes)['sentry.link.type']);
+  return type === 'previous_trace' || type === 'next_trace' ? [] : linkTo(trace, id, attributes);
 }
 
 /** Returns OpenTelemetry's attributes for an HTTP call, whose fields differ between Sentry's SDKs. */

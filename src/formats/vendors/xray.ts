@@ -1,8 +1,10 @@
 /** Reader for AWS X-Ray traces: segments, stored as JSON strings inside JSON, with nested subsegments. */
+import { addTo } from '../../base/structures/collections';
 import { parseJson } from '../io/json-values';
 import { asJsonObject, firstOf, isJsonObject, listOf, lowerCaseOf, numberOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
-import type { Attributes, Process, Span } from '../../spans/span';
+import type { Attributes, Link, Process, Span } from '../../spans/span';
+import { linkRecords, linkTo, withLinks } from './links';
 import { flatAttributes, itemsUnder, secondsOf, spanWith, vendorFormat } from './spans';
 import type { VendorContext } from './spans';
 
@@ -23,11 +25,12 @@ export const xray = vendorFormat({
       segments.filter(({ inferred }) => inferred === true).map(({ id, parent_id: call }) => [id, call]),
     );
     const completed = new Set(segments.filter((segment) => segment['in_progress'] !== true).map(({ id }) => id));
+    const links = linksOfConsumers(segments, callOfInferred);
     return (segment) => {
       const { id, parent_id: parent, inferred, in_progress: inProgress } = segment;
       // A segment may be sent twice: when it starts, and when it is complete.
       if (inferred === true || (inProgress === true && completed.has(id))) return [];
-      return spansIn(segment, stringOf(callOfInferred.get(parent) ?? parent), context);
+      return spansIn(segment, stringOf(callOfInferred.get(parent) ?? parent), links, context);
     };
   },
 });
@@ -44,6 +47,7 @@ function documentOf(text: unknown): unknown {
 function* spansIn(
   root: JsonObject,
   rootParent: string | undefined,
+  links: ReadonlyMap<string, readonly Link[]>,
   context: VendorContext,
 ): Generator<Span | undefined> {
   const trace = stringOf(root['trace_id'])!;
@@ -64,7 +68,7 @@ function* spansIn(
     const id = stringOf(segment['id']) ?? '';
     const name = stringOf(segment['name']);
     const cause = asJsonObject(listOf(asJsonObject(segment['cause'])['exceptions'])[0]);
-    yield spanWith({
+    const span = spanWith({
       trace,
       id,
       parent,
@@ -78,8 +82,36 @@ function* spansIn(
       failed: segment['fault'] === true || segment['error'] === true || segment['throttle'] === true,
       message: stringOf(cause['message']),
     });
+    yield withLinks(span, links.get(`${trace} ${id}`) ?? [], true);
     for (const inner of [...listOf(segment['subsegments'])].reverse()) pending.push([inner, id]);
   }
+}
+
+/**
+ * Returns the links to its producers for the IDs of each consumer. X-Ray records a link at either end: the consumer
+ * links to its `parent`, and the producer to its `child`.
+ */
+function linksOfConsumers(
+  segments: readonly JsonObject[],
+  callOfInferred: ReadonlyMap<unknown, unknown>,
+): Map<string, Link[]> {
+  const [stated, reversed] = [new Map<string, Link[]>(), new Map<string, Link[]>()];
+  const add = (to: Map<string, Link[]>, consumer: JsonObject, { trace_id: trace, id }: JsonObject): void => {
+    for (const link of linkTo(trace, callOfInferred.get(id) ?? id))
+      addTo(to, `${stringOf(consumer['trace_id'])} ${stringOf(consumer['id'])}`, link);
+  };
+  for (const root of segments) {
+    const pending = [root];
+    for (const segment of pending) {
+      const own = { trace_id: root['trace_id'], id: segment['id'] };
+      for (const link of linkRecords(segment['links']))
+        if (asJsonObject(link['attributes'])['aws.xray.reserved.reference_type'] === 'child') add(reversed, link, own);
+        else add(stated, own, link);
+      for (const inner of listOf(segment['subsegments'])) if (isJsonObject(inner)) pending.push(inner);
+    }
+  }
+  // The two ends may name different spans of the producer for one message.
+  return new Map([...reversed, ...stated]);
 }
 
 function processOf(segment: JsonObject, { process }: VendorContext): Process {

@@ -47,9 +47,9 @@ function currentSpanKey(trace: Trace, storedKey: number): number | undefined {
   return explanation?.keys?.spans.find((_, span) => earlierIds(idOf(span)).some((id) => spanKeyOf(id) === storedKey));
 }
 
-/** The reader of rows finds no kind in the spans of most other formats. */
+/** The reader of rows finds no kind in the spans of most other formats. Some consumers are servers without their links. */
 function withoutKind(id: SpanId): SpanId[] {
-  return [{ ...id, kind: 'internal' }];
+  return (id.kind === 'consumer' ? ['internal', 'server'] : ['internal']).map((kind) => ({ ...id, kind }));
 }
 
 /** The reader for Zipkin shortens the trace ID, and has other numbers for the kinds. */
