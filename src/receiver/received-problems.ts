@@ -7,6 +7,7 @@ import { hasFailed } from '../spans/span-error';
 import { LOG_WAIT_MS } from './fix-evidence';
 import type { ReceivedProblem, ReceivedProblems } from './receiving';
 import type { Records } from './records';
+import type { AfterAnalysis } from './sliced-analysis';
 import type { ReceivedGroup } from './trace-index';
 
 interface ProblemReporter {
@@ -30,6 +31,7 @@ const PAUSE_FACTOR = 9;
 export function createProblemReporter(
   groupsOf: () => Groups,
   emit: (problems: ReceivedProblems) => void,
+  afterAnalysis: AfterAnalysis = (then) => then(),
 ): ProblemReporter {
   let reported = signatureOf([], []);
   let logTimer: ReturnType<typeof setTimeout> | undefined;
@@ -40,7 +42,7 @@ export function createProblemReporter(
     const { problems: groups, clientErrors } = groupsOf();
     const problems = newestOf(groups).map(receivedProblemOf);
     clearTimeout(logTimer);
-    if (problems.some(awaitsLogs)) logTimer = setTimeout(report, LOG_WAIT_MS / 4);
+    if (problems.some(awaitsLogs)) logTimer = setTimeout(afterAnalysis, LOG_WAIT_MS / 4, report);
     const signature = signatureOf([...groups, ...clientErrors], problems);
     if (signature === reported) return;
     reported = signature;
@@ -64,7 +66,7 @@ export function createProblemReporter(
     onRecords({ spans, logs }) {
       if (timer !== undefined) return;
       if (spans.some((span) => hasFailed(span) || span.notes.some(isErrorNote)) || logs.some(isErrorNote))
-        timer = setTimeout(reportEarly, Math.max(0, nextAt - performance.now()));
+        timer = setTimeout(afterAnalysis, Math.max(0, nextAt - performance.now()), reportEarly);
     },
   };
 }

@@ -1,6 +1,7 @@
 /** Summarizes the buffered traces, orders them, and answers the queries of the lists. */
 import { runToEnd } from '../base/job';
 import { analyzeSpans } from '../span-analysis/analyze';
+import { createRequestSummarizer } from '../span-analysis/batches/request-summaries';
 import { groupByProblem } from '../span-analysis/lists/problem-groups';
 import type { DroppedTraces, ProblemGroup, Tally } from '../span-analysis/lists/problem-groups';
 import type { ProblemSite } from '../span-analysis/lists/problem-sites';
@@ -11,6 +12,7 @@ import { queryTraces } from '../span-analysis/lists/trace-query';
 import type { TracePage } from '../span-analysis/lists/trace-query';
 import { searchTextOf } from '../span-analysis/lists/trace-search';
 import { summarizeTrace } from '../span-analysis/trace-list';
+import type { Records } from '../spans/batches/own-records';
 import { linkTraces } from '../spans/linked-traces';
 import type { LinkedTraces } from '../spans/linked-traces';
 import { createPeerNames } from '../spans/peer-names';
@@ -26,6 +28,8 @@ import { failedOperationOf } from './operation-runs';
 import type { Pauses } from './pauses';
 import type { FixEvidence, ListQuery, ReceivedTrace, Route, TraceChoices } from './receiving';
 import { isHealthCheck } from './routes';
+import { createSlicedAnalysis } from './sliced-analysis';
+import type { AfterAnalysis } from './sliced-analysis';
 import type { BufferedTrace, TraceBuffer } from './trace-buffer';
 
 export interface IndexedTrace {
@@ -53,6 +57,8 @@ export interface TraceIndex {
   readonly evidence: EvidenceCollector;
   /** Marks the order as stale after the buffer has changed. */
   invalidate(): void;
+  /** The other functions analyse the new traces at once, which blocks the senders. */
+  readonly afterAnalysis: AfterAnalysis;
   entryOf(trace: BufferedTrace): IndexedTrace;
   readonly linkHoleOf: LinkedTraces['holeOf'];
   /** Returns the spans of one trace as a file has them: without duplicates and cycles. */
@@ -73,8 +79,7 @@ export interface TraceIndex {
   choices(selected: BufferedTrace | undefined): TraceChoices;
 }
 
-interface CleanedTrace {
-  readonly spans: readonly Span[];
+interface CleanedTrace extends Records {
   readonly revision: number;
   namesRevision: number;
   /** How often other traces have changed the name of one of its peers. */
@@ -93,6 +98,7 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
   const names = createPeerNames();
   const history = createHistory();
   const evidence = createEvidenceCollector();
+  let summarizeRequest = createRequestSummarizer(summarizeTrace);
   let links: LinkedTraces | undefined;
   let ordered: readonly IndexedTrace[] | undefined;
   let hidden: ReadonlySet<string> = new Set();
@@ -102,7 +108,13 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
     let known = cleaned.get(trace);
     if (known?.revision !== trace.revision) {
       const spans = runToEnd(groupTraces(trace.spans, names)).groups[0] ?? [];
-      known = { spans, revision: trace.revision, namesRevision: names.revision, renames: known?.renames ?? 0 };
+      known = {
+        spans,
+        logs: trace.logs,
+        revision: trace.revision,
+        namesRevision: names.revision,
+        renames: known?.renames ?? 0,
+      };
       cleaned.set(trace, known);
     }
     if (known.namesRevision !== names.revision && names.apply(known.spans)) known.renames++;
@@ -121,16 +133,33 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
     ));
   }
 
-  function entryOf(trace: BufferedTrace): IndexedTrace {
-    const consumers = linksOf().consumersOf.get(trace.id) ?? [];
-    const members = [trace, ...consumers.map((id) => buffer.get(id)!)];
-    const revision = members.reduce((sum, member) => sum + member.revision + cleanedOf(member).renames, 0);
+  function membersOf(trace: BufferedTrace, { consumersOf }: LinkedTraces): BufferedTrace[] {
+    return [trace, ...(consumersOf.get(trace.id) ?? []).flatMap((id) => buffer.get(id) ?? [])];
+  }
+
+  function revisionOf(members: readonly BufferedTrace[]): number {
+    return members.reduce((sum, member) => sum + member.revision + cleanedOf(member).renames, 0);
+  }
+
+  function currentEntry(trace: BufferedTrace, linked: LinkedTraces): IndexedTrace | undefined {
     const cached = entries.get(trace);
-    if (cached?.revision === revision) return cached;
-    const spans = members.flatMap(spansOf);
+    return cached?.revision === revisionOf(membersOf(trace, linked)) ? cached : undefined;
+  }
+
+  function entryOf(trace: BufferedTrace): IndexedTrace {
+    return currentEntry(trace, linksOf()) ?? runToEnd(newEntry(trace, linksOf()));
+  }
+
+  /** It may pause while the buffer changes. Its entry is then outdated by its revision. */
+  function* newEntry(trace: BufferedTrace, linked: LinkedTraces): Generator<void, IndexedTrace> {
+    const members = membersOf(trace, linked);
+    const [revision, whole] = [revisionOf(members), members.map(cleanedOf)];
+    const shown = linked.shownSpans(whole.map((each) => each.spans));
+    const records = whole.map((each, n) => (each.spans === shown[n] ? each : { spans: shown[n]!, logs: each.logs }));
+    const spans = ([] as Span[]).concat(...shown);
     const start = rootOf(spans)?.start;
     const logs = members.flatMap((member) => member.logs);
-    const summary = runToEnd(summarizeTrace(spans, { logs }));
+    const summary = yield* summarizeRequest(records);
     const startMs = start === undefined ? undefined : Number(origin.ns / 1000n) / 1000 + start / 1e6;
     const { originId, category } = summary.problem ?? {};
     const failedOperation =
@@ -151,10 +180,21 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
     return entry;
   }
 
+  function* analyse(): Generator<void, void> {
+    if (ordered !== undefined) return;
+    // Each trace may name a peer of any other one, so all are read first.
+    for (const trace of Array.from(buffer.traces)) if (cleaned.get(trace) !== cleanedOf(trace)) yield;
+    const linked = linksOf();
+    for (const trace of Array.from(buffer.traces)) {
+      if (!isTrace(trace) || linked.joined.has(trace.id) || currentEntry(trace, linked) !== undefined) continue;
+      yield* newEntry(trace, linked);
+      yield;
+    }
+  }
+
   function all(): readonly IndexedTrace[] {
     if (ordered !== undefined) return ordered;
-    // Each trace may name a peer of any other one.
-    for (const trace of buffer.traces) cleanedOf(trace);
+    runToEnd(analyse());
     // The sort is stable, so the most recent trace comes first among equals.
     const newest = [...buffer.traces]
       .reverse()
@@ -175,7 +215,11 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
   return {
     history,
     evidence,
-    invalidate: () => (ordered = links = undefined),
+    invalidate() {
+      ordered = links = undefined;
+      summarizeRequest = createRequestSummarizer(summarizeTrace);
+    },
+    afterAnalysis: createSlicedAnalysis(analyse),
     problemGroups: () => groupByProblem(summariesOf(all()), { dropped: history.problems }),
     listedGroups(field) {
       const groups = groupByProblem(summariesOf(all().filter(isListed)), { field, dropped: listedHistory() });

@@ -10,6 +10,8 @@ import { startMsOf } from '../spans/span';
 import type { Log, Span } from '../spans/span';
 import { rootOf } from '../spans/trace-groups';
 import { analyzeSpans, summarizeSpans } from './analyze';
+import { createRequestSummarizer } from './batches/request-summaries';
+import { createTraceSplitter } from './batches/trace-splitter';
 import { compareTimes, comparedTraceOf } from './lists/trace-comparison';
 import type { ComparedTrace } from './lists/trace-comparison';
 import { withSlowProblems } from './lists/slow-requests';
@@ -88,10 +90,11 @@ export function* listTraces(
   for (const log of allLogs) addTo(logsByTrace, log.trace, log);
   const listed: ListedTrace[] = [];
   let work = 0;
+  const [split, summarizeRequest] = [createTraceSplitter(logsByTrace), createRequestSummarizer(summarizeTrace)];
   for (const spans of traces) {
-    const ids = allLogs.length === 0 ? [] : [...new Set(spans.map(({ trace }) => trace))];
-    const logs = ids.flatMap((trace) => logsByTrace.get(trace) ?? []);
-    const job = summarizeTrace(spans, { logs });
+    const records = split(spans);
+    const logs = allLogs.length === 0 ? [] : records.flatMap((each) => each.logs);
+    const job = summarizeRequest(records);
     // Each pause passes through all callers, and a small trace needs none.
     listed.push({ summary: spans.length < MIN_SLICED_SPANS ? runToEnd(job) : yield* job, spans, logs });
     if ((work += spans.length) < SLICE) continue;

@@ -61,13 +61,16 @@ export function* groupTraces(
     }
   });
   yield* namePeers([...traces.values()], names);
-  const { consumersOf, joined, holeOf } = linkTraces(linked, (id) => traces.get(id));
+  const { consumersOf, joined, shownSpans, holeOf } = linkTraces(linked, (id) => traces.get(id));
   const groups = [...traces]
     .filter(([id]) => !joined.has(id))
     .map(([id, own]) => {
-      const consumers = consumersOf.get(id)?.flatMap((consumer) => traces.get(consumer)!);
+      const consumers = consumersOf.get(id)?.map((consumer) => traces.get(consumer)!);
       const start = own.reduce((earliest, span) => Math.min(earliest, span.start ?? Infinity), Infinity);
-      return { spans: consumers === undefined ? own : [...own, ...consumers], start };
+      return {
+        spans: consumers === undefined ? own : ([] as Span[]).concat(...shownSpans([own, ...consumers])),
+        start,
+      };
     })
     .sort(
       (a, b) =>

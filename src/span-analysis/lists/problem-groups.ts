@@ -3,6 +3,7 @@ import { firstWhere } from '../../base/structures/binary-search';
 import { addTo } from '../../base/structures/collections';
 import type { SpanError, TraceProblem, TraceSummary } from '../../trace/span-report/explanation';
 import { qualifiedName } from '../../trace/span-report/text';
+import { countedOnce } from './counted-once';
 import { ANY_PROBLEM, connectKeys } from './problem-keys';
 import type { ProblemKeys } from './problem-keys';
 import { worstFirst } from './worst-first';
@@ -45,7 +46,7 @@ export interface ListedProblem {
 export interface ProblemGroup extends ListedProblem {
   /** The keys of all occurrences, including their `throwKeys`. */
   readonly keys: ReadonlySet<string>;
-  /** The kept traces, worst first. */
+  /** The kept traces, worst first. One request stands for the others of its batch. */
   readonly traces: readonly TraceSummary[];
   /** Including the dropped ones, newest first. */
   readonly occurrences: readonly Tally[];
@@ -82,7 +83,8 @@ export function groupByProblem(
   const earlierOccurrences = [...droppedByKey.values()].flat().flatMap(([, { occurrences }]) => occurrences);
   const affected = [...[...byKey.values()].flat(), ...earlierOccurrences.map(({ summary }) => summary)];
   const successes = successesByLine(summaries, new Set(affected.map(lineOf)));
-  const groupOf = ([groupKey, traces]: [string, TraceSummary[]]): ProblemGroup => {
+  const groupOf = ([groupKey, all]: [string, TraceSummary[]]): ProblemGroup => {
+    const traces = countedOnce(all);
     const histories = droppedByKey.get(groupKey) ?? [];
     const earlier = histories.map(([, each]) => each).reduce(joinDropped, NOTHING_DROPPED);
     const occurrences = [...traces.map(once), ...earlier.occurrences].sort((a, b) => newestFirst(a.summary, b.summary));
@@ -175,7 +177,8 @@ export function totalOf(tallies: readonly Pick<Tally, 'count'>[]): number {
 }
 
 /** `keys` are those of a group. */
-export function lacksProblem({ problem }: TraceSummary, keys: ReadonlySet<string>): boolean {
+export function lacksProblem({ problem, isInFailedBatch }: TraceSummary, keys: ReadonlySet<string>): boolean {
+  if (isInFailedBatch === true) return false;
   const isOwn = (key: string): boolean => key === ANY_PROBLEM || keys.has(key);
   return problem === undefined || !(isOwn(problem.key) || problem.furtherKeys?.some(isOwn));
 }

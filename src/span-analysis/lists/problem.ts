@@ -17,6 +17,7 @@ import { throwKeysOf } from './throw-keys';
 interface SpanReader {
   readonly errorOf: (span: number) => SpanError;
   readonly detail: (span: number) => SpanDetail;
+  readonly sharedOccurrenceOf?: (finding: Finding) => TraceProblem['shared'];
 }
 
 const MAX_MESSAGE_CHARS = 2_000;
@@ -43,7 +44,8 @@ export function withProblem(explanation: Explanation, reader: SpanReader): Expla
   ]);
   if (loopsLast.length > MAX_FURTHER_FINDINGS) furtherKeys.push(ANY_PROBLEM);
   const problem = first === undefined ? problemOfStatus(explanation) : problemOf(first, explanation, cached);
-  return { ...explanation, summary: { ...summary, problem: { ...problem, furtherKeys } } };
+  const shared = first && reader.sharedOccurrenceOf?.(first);
+  return { ...explanation, summary: { ...summary, problem: { ...problem, furtherKeys, ...(shared && { shared }) } } };
 }
 
 function problemOfStatus({ summary }: Explanation): TraceProblem {

@@ -1,5 +1,6 @@
 /** Searches a trace by its status, duration, services, span names, attributes, error messages and logs. */
 import { truncatedLine } from '../../base/wording/text';
+import { ownRecords } from '../../spans/batches/own-records';
 import { requestLineOf } from '../../spans/request-identity';
 import type { Attributes, Log, Span } from '../../spans/span';
 import { errorText, logText } from '../../spans/span-error';
@@ -40,7 +41,8 @@ const MAX_MATCH_CHARS = 80;
 const MAX_CHARS_BEFORE_MATCH = 30;
 
 /** Returns the distinct texts of a trace, one per line, beginning with its title. An attribute is `name=value`. */
-export function searchTextOf(summary: TraceSummary, spans: readonly Span[], logs: readonly Log[]): string {
+export function searchTextOf(summary: TraceSummary, shown: readonly Span[], shownLogs: readonly Log[]): string {
+  const { spans, logs } = ownRecords(shown, shownLogs);
   const texts = new Set([[summary.service, summary.name, ...statusTexts(summary)].join(' ')]);
   texts.add(summary.request?.line ?? '');
   const sdkTexts = new Set<string>();

@@ -9,5 +9,10 @@ export function worstFirst(a: TraceSummary, b: TraceSummary): number {
     const own = failed ? 0 : status === undefined ? HEALTHY_RANK : TRACE_STATUSES[status].rank;
     return hasRecordedError === true ? Math.min(own, TRACE_STATUSES.recorded.rank) : own;
   };
-  return rank(a) - rank(b) || b.us - a.us;
+  return rank(a) - rank(b) || blameOf(b) - blameOf(a) || b.us - a.us;
+}
+
+/** Of the requests in a failed batch, the one with the bad message is first. */
+function blameOf({ problem }: TraceSummary): number {
+  return problem?.shared?.isOwn === false ? problem.shared.failures : Number.MAX_SAFE_INTEGER;
 }

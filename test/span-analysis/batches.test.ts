@@ -1,0 +1,207 @@
+/** A batch is analysed once and counted once, and its work for one request is no finding of another. */
+import { describe, expect, it } from 'vitest';
+import { runToEnd } from '../../src/base/job';
+import { analyzeSpans } from '../../src/span-analysis/analyze';
+import { createRequestSummarizer } from '../../src/span-analysis/batches/request-summaries';
+import { createTraceSplitter } from '../../src/span-analysis/batches/trace-splitter';
+import { groupByProblem } from '../../src/span-analysis/lists/problem-groups';
+import { searchTextOf } from '../../src/span-analysis/lists/trace-search';
+import { listTraces, summarizeTrace } from '../../src/span-analysis/trace-list';
+import type { ListedTrace } from '../../src/span-analysis/trace-list';
+import type { Log, Span } from '../../src/spans/span';
+import { groupTraces } from '../../src/spans/trace-groups';
+import { sharedBatchText } from '../../src/trace/queues/batch-text';
+import type { Explanation } from '../../src/trace/span-report/explanation';
+import { span } from './spans';
+
+/** How the work for a message says which one it is. */
+type Naming = 'attribute' | 'message' | 'link' | 'log' | 'none';
+
+interface Delivery {
+  readonly orders: readonly number[];
+  /** The orders whose work fails. */
+  readonly bad?: readonly number[];
+}
+
+const QUEUE = { 'messaging.system': 'kafka', 'messaging.destination.name': 'orders' };
+const INSERT = { 'db.system.name': 'postgresql', 'db.query.text': 'INSERT INTO mails (body) VALUES ($1)' };
+const ERROR = { failed: true, message: 'no address' };
+const NAMINGS: readonly Naming[] = ['attribute', 'message', 'link', 'log'];
+const upTo = (count: number): number[] => Array.from({ length: count }, (_, n) => n + 1);
+const sendOf = (order: number) => ({ trace: `r${order}`, id: 'send' });
+
+/** All orders have one customer. */
+function request(order: number): Span[] {
+  const trace = `r${order}`;
+  const attributes = { ...QUEUE, 'messaging.message.id': `m${order}` };
+  return [
+    span('root', order, order + 5, { trace, attributes: { 'order.id': order, 'user.id': 7 } }),
+    span('root/send', order + 1, order + 2, { trace, kind: 'producer', attributes }),
+  ];
+}
+
+function batch({ orders, bad = [] }: Delivery, number: number, naming: Naming): { spans: Span[]; logs: Log[] } {
+  const [common, at] = [{ trace: `b${number}`, service: 'mailer' }, 10_000 * (number + 1)];
+  const names = (order: number): Partial<Span> =>
+    ({
+      attribute: { attributes: { 'order.id': order, 'user.id': 7 } },
+      message: { attributes: { 'messaging.message.id': `m${order}` } },
+      link: { kind: 'consumer' as const, links: [sendOf(order)] },
+      log: {},
+      none: {},
+    })[naming];
+  const work = orders.flatMap((order, n) => {
+    const [own, start] = [{ ...common, ...(bad.includes(order) && ERROR) }, at + 2 * n + 1];
+    return [
+      span(`batch/w${order}`, start, start + 1.5, { ...own, name: 'send mail', ...names(order) }),
+      span(`w${order}/q${order}`, start, start + 1, { ...own, kind: 'client', attributes: INSERT }),
+    ];
+  });
+  const consumer = { kind: 'consumer' as const, attributes: QUEUE, links: orders.map(sendOf) };
+  const root = span('batch', at, at + 2 * orders.length + 2, { ...common, ...consumer, ...(bad.length > 0 && ERROR) });
+  const logOf = (order: number): Log => ({
+    ...common,
+    span: `w${order}`,
+    process: root.process,
+    at,
+    text: 'mail',
+    fields: { orderId: order },
+  });
+  return { spans: [root, ...work], logs: naming === 'log' ? orders.map(logOf) : [] };
+}
+
+function recording(deliveries: readonly Delivery[], naming: Naming, absent?: number): { spans: Span[]; logs: Log[] } {
+  const orders = [...new Set(deliveries.flatMap((each) => each.orders))].filter((order) => order !== absent);
+  const batches = deliveries.map((each, number) => batch(each, number, naming));
+  return {
+    spans: [...orders.flatMap(request), ...batches.flatMap(({ spans }) => spans)],
+    logs: batches.flatMap(({ logs }) => logs),
+  };
+}
+
+function listed({ spans, logs }: { spans: Span[]; logs: Log[] }): ListedTrace[] {
+  return runToEnd(listTraces(runToEnd(groupTraces(spans)).groups, logs));
+}
+
+function opened(traces: readonly ListedTrace[], trace: string): Explanation {
+  const { spans, logs = [] } = traces.find(({ summary }) => summary.trace === trace)!;
+  return runToEnd(analyzeSpans(spans, { logs }));
+}
+
+/** Returns the traces that each error counts. */
+function errorsOf(traces: readonly ListedTrace[]): string[][] {
+  const groups = groupByProblem(traces.map(({ summary }) => summary)).filter(({ problem }) => problem.error);
+  return groups.map((group) => group.traces.map(({ trace }) => trace).sort());
+}
+
+describe.each(NAMINGS)('work that is named by its %s', (naming) => {
+  const traces = listed(recording([{ orders: upTo(12), bad: [5] }], naming));
+
+  it('fails only for the request with the bad message', () => {
+    expect(errorsOf(traces)).toEqual([['r5']]);
+    expect(traces[0]!.summary.trace).toBe('r5');
+    expect(upTo(12).filter((order) => opened(traces, `r${order}`).findings.length > 0)).toEqual([5]);
+  });
+
+  it('stays in the picture of each request, which is told the size', () => {
+    const explanation = opened(traces, 'r4');
+    expect(explanation.spans.length).toBe(27);
+    expect(sharedBatchText(explanation)).toBe(
+      'This request is in a batch of 12 messages in mailer. 22 spans belong to other requests. ' +
+        'The batch failed in the work for another request.',
+    );
+  });
+
+  it('is no search result of another request', () => {
+    const found = traces.filter(({ summary, spans, logs = [] }) =>
+      /no address|order\.?id=5$/im.test(searchTextOf(summary, spans, logs)),
+    );
+    expect(found.map(({ summary }) => summary.trace)).toEqual(['r5']);
+  });
+
+  it('counts two bad messages twice', () => {
+    expect(errorsOf(listed(recording([{ orders: upTo(4), bad: [2, 3] }], naming)))).toEqual([['r2', 'r3']]);
+  });
+});
+
+it('counts each failed batch once if no span names a message', () => {
+  const traces = listed(
+    recording([{ orders: [1, 2, 3], bad: [2] }, { orders: [4, 5], bad: [5] }, { orders: [6, 7] }], 'none'),
+  );
+  expect(errorsOf(traces).flat()).toHaveLength(2);
+  expect(upTo(7).filter((order) => opened(traces, `r${order}`).findings.length > 0)).toEqual([1, 2, 3, 4, 5]);
+});
+
+it('opens the request whose message also fails alone', () => {
+  const alone = [1, 2, 3].map((order) => ({ orders: [order], bad: order === 2 ? [2] : [] }));
+  const traces = listed(recording([{ orders: [1, 2, 3], bad: [2] }, ...alone], 'none'));
+  expect(groupByProblem(traces.map(({ summary }) => summary))).toMatchObject([{ count: 1, worst: { trace: 'r2' } }]);
+});
+
+it('lists the failure for a request that the recording lacks', () => {
+  expect(errorsOf(listed(recording([{ orders: [1, 2, 3], bad: [2] }], 'attribute', 2)))).toEqual([['b0']]);
+});
+
+it('shows the outline of a very large batch with each request', { tags: 'slow' }, () => {
+  const { spans, logs } = recording([{ orders: upTo(230), bad: [200] }], 'attribute');
+  const { groups, linkHoleOf } = runToEnd(groupTraces(spans));
+  const traces = runToEnd(listTraces(groups, logs));
+  expect(errorsOf(traces)).toEqual([['r200']]);
+  expect(opened(traces, 'r1')).toMatchObject({ findings: [], batches: [{ size: 230, failedForOthers: true }] });
+  expect(linkHoleOf('r1')).toContain('only 3 of its 461 spans are shown');
+});
+
+it.each([...NAMINGS, 'none'] as const)(
+  'lists each request as its own analysis does, with work named by %s',
+  (naming) => {
+    const deliveries = [
+      { orders: upTo(12) },
+      { orders: [13, 14, 15], bad: [14] },
+      { orders: [13, 14, 15, 16] },
+      { orders: [17, 18] },
+      { orders: [18, 19] },
+    ];
+    for (const { summary, spans, logs = [] } of listed(recording(deliveries, naming))) {
+      const { status, problem, us, spans: count } = runToEnd(summarizeTrace(spans, { logs }));
+      expect([summary.trace, summary.status, summary.problem?.key, summary.us, summary.spans]).toEqual([
+        summary.trace,
+        status,
+        problem?.key,
+        us,
+        count,
+      ]);
+    }
+  },
+);
+
+it.each([[[]], [[3]]])('analyses a batch once, with the bad messages %j', (bad) => {
+  let analyses = 0;
+  const summarize = createRequestSummarizer((spans, options) => {
+    analyses += Number(spans.some(({ trace }) => trace === 'b0'));
+    return summarizeTrace(spans, options);
+  });
+  const split = createTraceSplitter(new Map());
+  for (const group of runToEnd(groupTraces(recording([{ orders: upTo(20), bad }], 'none').spans)).groups)
+    runToEnd(summarize(split(group)));
+  expect(analyses).toBe(1);
+});
+
+describe('beyond the limit of linked traces', () => {
+  const attempt = (job: number, number: number, failed: boolean): Span => {
+    const attributes = { ...QUEUE, 'messaging.message.id': `job${job}` };
+    const own = { trace: `j${job}-${number}`, service: 'worker', kind: 'consumer' as const, links: [sendOf(1)] };
+    return span('job', 100 * number, 100 * number + 9, { ...own, attributes, ...(failed && ERROR) });
+  };
+
+  it('keeps the successful redelivery of a failed job', () => {
+    const spans = [...request(1), ...upTo(150).map((job) => attempt(job, 1, job === 99)), attempt(99, 2, false)];
+    expect(runToEnd(groupTraces(spans)).groups[0]!.map(({ trace }) => trace)).toEqual(
+      expect.arrayContaining(['j99-1', 'j99-2']),
+    );
+  });
+
+  it('gives each omitted job one entry', () => {
+    const spans = [...request(1), ...upTo(40).flatMap((job) => upTo(3).map((number) => attempt(job, number, true)))];
+    expect(runToEnd(groupTraces(spans)).groups.map(({ length }) => length)).toEqual([101, ...Array<number>(7).fill(3)]);
+  });
+});
