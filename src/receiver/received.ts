@@ -7,18 +7,20 @@ import { grouped, groupedCountText } from '../base/wording/count';
 import { notAnalyzedText } from '../trace/span-report/text';
 import type { MapOptions } from '../formats/spans/map';
 import { truncatedTraceNotes } from '../formats/spans/truncated-trace';
+import { lookUpIdentifier } from '../span-analysis/follow/look-up';
 import type { Gap } from '../span-analysis/overlaps/gaps';
 import { overlapsOf } from '../span-analysis/overlaps/overlaps';
 import { overlapLinesOf } from '../span-analysis/overlaps/report-lines';
 import { MIN_SIMILAR, isSimilar } from '../span-analysis/trace-list';
 import type { ListedTrace } from '../span-analysis/trace-list';
 import { createOrigin } from '../spans/span';
-import type { Span } from '../spans/span';
+import type { Origin, Span } from '../spans/span';
 import type { Explanation } from '../trace/span-report/explanation';
 import type { Batch, IngestResult } from './batch';
 import { BodyTooLargeError } from './decompress';
 import { gapOfBuffer, holesOfBuffer, rejectedText } from './dropped';
 import { createEviction } from './eviction';
+import { createIdentifierFollower } from './followed-identifier';
 import { hasMoreItems } from './item-count';
 import { exportTraces } from './otlp-export';
 import { createPauses } from './pauses';
@@ -75,6 +77,11 @@ export function createLiveTraces(
   let selected: BufferedTrace | undefined;
   /** The traces that are drawn together with the selected one. They stay too. */
   let companions: readonly BufferedTrace[] = [];
+  const follower = createIdentifierFollower({
+    all: () => index.all(),
+    shown: () => [selected ?? [], companions].flat().map(({ id }) => id),
+    show: ([first, ...others]) => show(first, others),
+  });
   /** The last snapshot of a single trace, to whose spans the view refers. */
   let explained: ExplainedSpans | undefined;
   /** Whether the newest trace replaces the selected one. */
@@ -97,6 +104,7 @@ export function createLiveTraces(
         const startMs = performance.now();
         problems.report();
         const isWaiting = isFollowing && selectNewest();
+        follower.joinArrivals();
         const events = draw();
         // Drawing takes at most half of the thread's time, so that requests still get their responses.
         const endMs = performance.now();
@@ -203,6 +211,12 @@ export function createLiveTraces(
     switch (request.type) {
       case 'list':
         return index.list(request.query);
+      case 'look-up':
+        return runToEnd(lookUpIdentifier(request.typed, index.all()));
+      case 'follow-identifier':
+        skipThrottle();
+        scheduleDraw();
+        return follower.start(request.identifier, request.from);
       case 'time-table':
         return index.timesOf(request.trace);
       case 'overlaps':
@@ -211,15 +225,6 @@ export function createLiveTraces(
         return request.scope === 'selected' && selected
           ? exportTraces(shownMembers(selected), origin, linkHolesOf(selected))
           : exportTraces([...buffer.traces], origin, holesOfBuffer(buffer));
-    }
-  }
-
-  function answer(request: Query): void {
-    const { id } = request;
-    try {
-      emit({ type: 'response', id, result: resultOf(request) });
-    } catch (error) {
-      emit({ type: 'query-failed', id, message: error instanceof Error ? error.message : String(error) });
     }
   }
 
@@ -271,19 +276,10 @@ export function createLiveTraces(
 
   return {
     ingest(batch) {
-      const { signal, encoding, body } = batch;
-      // Metrics are accepted and discarded, because a rejection would fill the program's console with errors.
-      if (signal === 'metrics') return {};
-      if (hasMoreItems(batch, MAX_REQUEST_ITEMS))
-        throw new BodyTooLargeError('This request has too many spans, events and attributes. Send smaller batches.');
-      let records: ReturnType<typeof decodeBatch>;
-      try {
-        records = decodeBatch(batch, origin, limits.records);
-      } catch {
-        return { error: `This is not an ${REQUESTS[signal]} in ${encoding === 'json' ? 'JSON' : 'protobuf'}.` };
-      }
+      const records = recordsIn(batch, origin, limits);
+      if (!('spans' in records)) return records;
       if (records.spans.length + records.logs.length === 0) return {};
-      const rejected = buffer.add(records, body.length, chooseEviction);
+      const rejected = buffer.add(records, batch.body.length, chooseEviction);
       index.invalidate();
       problems.onRecords(records);
       countTimer ??= setTimeout(() => {
@@ -294,7 +290,8 @@ export function createLiveTraces(
       return rejected === 0 ? {} : { rejected, reason: 'The request or its trace exceeds the buffer of Faultline.' };
     },
     handle(request) {
-      if ('id' in request) return answer(request);
+      if ('id' in request) return emit(responseTo(request, resultOf));
+      follower.notice(request);
       if (request.type === 'clear') return clear();
       if ('session' in request) pauses.handle(request);
       else {
@@ -304,6 +301,33 @@ export function createLiveTraces(
       scheduleDraw();
     },
   };
+}
+
+/** Returns the records of a request, or else the result with which to respond. */
+function recordsIn(
+  batch: Batch,
+  origin: Origin,
+  limits: TraceBufferLimits,
+): ReturnType<typeof decodeBatch> | IngestResult {
+  const { signal, encoding } = batch;
+  // Metrics are accepted and discarded, because a rejection would fill the program's console with errors.
+  if (signal === 'metrics') return {};
+  if (hasMoreItems(batch, MAX_REQUEST_ITEMS))
+    throw new BodyTooLargeError('This request has too many spans, events and attributes. Send smaller batches.');
+  try {
+    return decodeBatch(batch, origin, limits.records);
+  } catch {
+    return { error: `This is not an ${REQUESTS[signal]} in ${encoding === 'json' ? 'JSON' : 'protobuf'}.` };
+  }
+}
+
+function responseTo(request: Query, resultOf: (request: Query) => QueryResult): ReceiverEvent {
+  const { id } = request;
+  try {
+    return { type: 'response', id, result: resultOf(request) };
+  } catch (error) {
+    return { type: 'query-failed', id, message: error instanceof Error ? error.message : String(error) };
+  }
 }
 
 /** Returns the newest traces that fit in the combined view; at least one. */

@@ -6,6 +6,7 @@ import type { ProblemSite } from '../span-analysis/lists/problem-sites';
 import type { ComparedTrace } from '../span-analysis/lists/trace-comparison';
 import type { TracePage, TraceQuery } from '../span-analysis/lists/trace-query';
 import type { PackedExplained } from '../span-analysis/packed';
+import type { FollowedTraces, Identifier, LookUp } from '../trace/identifier';
 import type { TraceSummary } from '../trace/span-report/explanation';
 import type { OverlapLine, Overlaps } from '../trace/span-report/overlaps';
 import type { TraceHeader } from '../trace/trace';
@@ -35,6 +36,14 @@ export type ReceiverRequest =
   | { readonly type: 'hide'; readonly routes: readonly Route[] }
   /** Queries get a `response` or `query-failed` event with the same `id`. */
   | { readonly type: 'list'; readonly id: number; readonly query: ListQuery }
+  | { readonly type: 'look-up'; readonly id: number; readonly typed: string }
+  /** Also shows the requests. `from` is the trace in which the user has chosen the identifier. */
+  | {
+      readonly type: 'follow-identifier';
+      readonly id: number;
+      readonly identifier: Identifier;
+      readonly from?: string | undefined;
+    }
   | { readonly type: 'time-table'; readonly id: number; readonly trace: string }
   /** `span` is an index in the spans of the selected trace. Without it, the result has the lines of the report. */
   | { readonly type: 'overlaps'; readonly id: number; readonly trace: string; readonly span?: number | undefined }
@@ -128,7 +137,7 @@ export interface RepeatedRequest {
 
 export type Route = Pick<TraceSummary, 'service' | 'name'>;
 
-export type QueryResult = TracePage | ComparedTrace | ExportedTraces | FoundOverlaps;
+export type QueryResult = TracePage | ComparedTrace | ExportedTraces | FoundOverlaps | LookUp | FollowedTraces;
 
 export interface FoundOverlaps {
   readonly list?: Overlaps | undefined;

@@ -42,6 +42,7 @@ import type { ChangesChunk } from '../trace/state/track-changes';
 import type { PendingAt } from '../trace/labels/pending';
 import type { ExplanationChunk } from './packed-explanation';
 import type { ProtocolAction, ProtocolStatus } from './protocol-status';
+import type { Identifier } from '../trace/identifier';
 import type { SpanDetail } from '../trace/span-report/explained';
 import type { TimeComparison } from '../trace/span-report/explanation';
 import type { RecordedLocation } from '../trace/source-location';
@@ -839,6 +840,8 @@ export type ViewMessage =
   | { readonly type: 'openSource' }
   /** Show a source code location; by default that of the current event. */
   | { readonly type: 'findTrace' }
+  /** `from` is the ID of the trace that has the identifier. */
+  | { readonly type: 'followIdentifier'; readonly identifier: Identifier; readonly from: string }
   | { readonly type: 'goToSource'; readonly location?: RecordedLocation }
   /** Prompt for a trace to compare with. */
   | { readonly type: 'compareWith' }

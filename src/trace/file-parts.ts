@@ -3,6 +3,7 @@
  * to its part, such as `trace “4bf92f”`. Unlike a position, a reference stays valid when another part is inserted.
  */
 import { diagramOriginOf } from './authored-diagram';
+import type { IdentifierSearch } from './identifier';
 import type { Trace } from './trace';
 
 export interface FilePart {
@@ -18,6 +19,8 @@ export interface FilePart {
   readonly otherLabels?: readonly string[];
   /** For spans: returns the `identity` of any execution of the file. */
   identityOf?(execution: number): string | undefined;
+  /** For a file with several span traces: finds the requests of an identifier. */
+  readonly identifiers?: IdentifierSearch | undefined;
   /** For spans: builds another part of the file. `missing` are the notes of its reader. */
   read?(reference: string): { readonly trace: Trace; readonly missing: readonly string[] };
   /**

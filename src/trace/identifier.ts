@@ -11,3 +11,29 @@ export interface Identifier {
 export function identifierText({ kind, value }: Identifier): string {
   return `${kind} ${value}`;
 }
+
+export interface FoundIdentifier extends Identifier {
+  readonly requestCount: number;
+}
+
+export interface LookUp {
+  /** The identifiers that a typed text can mean, the likeliest first. */
+  readonly found: readonly FoundIdentifier[];
+  /** Set if none is found, although the text looks like an identifier. It says what to type or to record. */
+  readonly advice?: string | undefined;
+}
+
+/** The requests of an identifier that are drawn first. */
+export interface FollowedTraces {
+  /** The trace from which the user has come is the first. */
+  readonly traces: readonly string[];
+  /** Set if there are not several requests, so that no diagram states their order. */
+  readonly message?: string | undefined;
+}
+
+/** Searches all requests of a file. */
+export interface IdentifierSearch {
+  lookUp(typed: string): Generator<void, LookUp>;
+  /** `from` is the ID of the trace in which the user has chosen the identifier. */
+  follow(identifier: Identifier, from?: string): Generator<void, FollowedTraces>;
+}

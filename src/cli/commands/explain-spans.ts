@@ -16,10 +16,14 @@ import type { Args, Option } from '../args';
 import { isJoinedInput } from '../inputs/input';
 import { EXIT, inputError, printDiagnostic } from '../output/io';
 import type { ExitStatus, Io } from '../output/io';
+import { followOutputOf } from '../output/follow';
+import type { FollowOutput } from '../output/follow';
 import { overlapOutputOf } from '../output/overlaps';
 import { pagedLines } from '../output/paged';
 import {
+  FOLLOW_OPTION,
   TRACE_OPTION,
+  followError,
   notesWithoutHoles,
   readRecording,
   reportNotes,
@@ -29,6 +33,7 @@ import type { Recording } from '../inputs/read-recording';
 
 export const SPAN_OPTIONS: readonly Option[] = [
   TRACE_OPTION,
+  FOLLOW_OPTION,
   {
     name: 'span',
     value: 'ID',
@@ -42,13 +47,30 @@ export const SPAN_OPTIONS: readonly Option[] = [
 ];
 
 export async function explainSpans(input: ExplainInput, args: Args, io: Io): Promise<ExitStatus> {
+  const optionError = followError(args);
+  if (optionError !== undefined) return inputError(io, optionError);
   const excluded = args.has('tree') ? ['json', 'against'].find((name) => args.has(name)) : undefined;
   if (excluded !== undefined) return inputError(io, `--tree cannot be used with --${excluded}`);
   // The text report states the holes itself.
-  const file = spansOf(input, io, args.has('json'));
+  const file = spansOf(input, io, args.has('json') || args.has('follow'));
   if (file === undefined) return EXIT.wrongInput;
+  const typed = args.value('follow');
+  const follow = typed === undefined ? undefined : followOutputOf(typed, file.traces);
+  if (typeof follow === 'string') return inputError(io, follow);
+  if (follow === undefined || args.has('json')) return explainTrace(input, file, follow, args, io);
+  await io.out(pagedLines(follow.lines, args));
+  return EXIT.ok;
+}
+
+async function explainTrace(
+  input: ExplainInput,
+  file: SpanFile,
+  follow: FollowOutput | undefined,
+  args: Args,
+  io: Io,
+): Promise<ExitStatus> {
   const inputName = listText(args.files);
-  const id = args.value('trace');
+  const id = follow?.trace ?? args.value('trace');
   const spanId = args.value('span')?.toLowerCase();
   const hasSpan = ({ id: each }: Span): boolean => each === spanId;
   const groups = file.traces.map((trace) => trace.spans);
@@ -82,7 +104,7 @@ export async function explainSpans(input: ExplainInput, args: Args, io: Io): Pro
   const overlaps = overlapOutputOf(spans, explanation, file.traces, selected);
   const summaries = file.traces.map(({ summary }) => summary);
   if (args.has('json')) {
-    const json = { ...explanationJson(explanation, spans, summaries), overlaps: overlaps.json };
+    const json = { ...explanationJson(explanation, spans, summaries), overlaps: overlaps.json, follow: follow?.json };
     await io.out(`${JSON.stringify(json, undefined, 2)}\n`);
     return EXIT.ok;
   }

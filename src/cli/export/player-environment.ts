@@ -109,8 +109,8 @@ async function loadRun(path: string, args: Args, notes: WorkspaceNotes | undefin
   const inline = draft === undefined ? [] : pinNotes(draft.scenario, trace).notes;
   const all = [...inline, ...pinReaderNotes((await notes?.notesOf(path)) ?? [], trace, inline)];
   if (draft !== undefined) return { trace, draft, notes: all };
-  // Without `--trace`, the user has named the whole file.
-  const includesDiagram = args.has('trace') ? undefined : (): boolean => true;
+  // Without `--trace` or `--follow`, the user has named the whole file.
+  const includesDiagram = args.has('trace') || args.has('follow') ? undefined : (): boolean => true;
   return { trace, missing, problems, notes: all, includesDiagram, isSample: isBundledSample(path) };
 }
 

@@ -52,6 +52,18 @@ export const TRACE_OPTION: Option = {
   summary: 'The trace of a file with spans. Default: the worst one, by its failures and then by its duration.',
 };
 
+export const FOLLOW_OPTION: Option = {
+  name: 'follow',
+  value: 'IDENTIFIER',
+  summary: 'The requests of a file with spans that record an identifier, such as "order 116".',
+};
+
+/** Returns an error message if another option also selects what `--follow` selects. */
+export function followError(args: Args): string | undefined {
+  const other = ['trace', 'execution', 'span', 'tree', 'against'].find((name) => args.has(name));
+  return args.has('follow') && other !== undefined ? `--follow cannot be used with --${other}` : undefined;
+}
+
 export const DURATION_UNIT_OPTION: Option = {
   name: 'duration-unit',
   value: 'UNIT',
@@ -78,9 +90,9 @@ const CHUNK_BYTES = 1024 * 1024;
 const PROGRESS_INTERVAL_MS = 1000;
 
 /**
- * Reads the files of `args`, with its options `--from`, `--patterns`, `--trace` and `--duration-unit`. Reports the
- * reason and resolves to undefined if they cannot be read. With `reportOnly`, only spans and the logs of a cluster are
- * read.
+ * Reads the files of `args`, with its options `--from`, `--patterns`, `--trace`, `--follow` and `--duration-unit`.
+ * Reports the reason and resolves to undefined if they cannot be read. With `reportOnly`, only spans and the logs of a
+ * cluster are read.
  */
 export async function readRecording(args: Args, io: Io, options: ReadOptions = {}): Promise<Recording | undefined> {
   const isJoined = isJoinedInput(args.files);
@@ -111,12 +123,16 @@ export async function readRecording(args: Args, io: Io, options: ReadOptions = {
   if (size > MAX_INPUT_MB * 1024 * 1024 && !LINE_BASED_FORMATS.has(format.id))
     return fail(`the file has ${Math.round(size / 1024 / 1024)} MB; at most ${MAX_INPUT_MB} MB can be opened`);
   const filesFormat = isJoined && requested !== undefined ? { filesFormat: requested } : {};
-  const trace = args.value('trace');
-  const choice: SpanReadOptions = { trace, durationUnit: requestedUnit(args) };
+  const choice: SpanReadOptions = {
+    trace: args.value('trace'),
+    follow: args.value('follow'),
+    durationUnit: requestedUnit(args),
+  };
   const reader = format.read!({ fileName: basename(path), patterns, ...filesFormat, ...choice, ...options });
   await feed(reader, source, io);
-  if (trace !== undefined && reader.trace.length > 0 && spanPartOf(reader.trace) === undefined)
-    return void reportError(io, `--trace is for spans; ${displayPath} has none`);
+  const selector = [TRACE_OPTION, FOLLOW_OPTION].find(({ name }) => args.has(name));
+  if (selector !== undefined && reader.trace.length > 0 && spanPartOf(reader.trace) === undefined)
+    return void reportError(io, `--${selector.name} is for spans; ${displayPath} has none`);
   return { displayPath, format, reader };
 }
 

@@ -8,7 +8,10 @@ import { truncatedLine } from '../../base/wording/text';
 import { memoize } from '../../base/structures/memoize';
 import { inRanges } from '../../base/job';
 import { notAnalyzedText, traceLabel } from '../../trace/span-report/text';
+import { createIdentifierSearch } from '../../span-analysis/follow/identifier-search';
+import { resolveIdentifier } from '../../span-analysis/follow/look-up';
 import { listTraces } from '../../span-analysis/trace-list';
+import type { ListedTrace } from '../../span-analysis/trace-list';
 import { readAll } from '../format';
 import type { ReadOptions, TraceReader } from '../format';
 import type { JsonStream } from '../io/json-stream';
@@ -19,7 +22,9 @@ import { earlierGroupOf } from './earlier-group';
 import { mapSpans } from './map';
 import { createResendFilter } from '../../spans/resent-logs';
 import { traceGroupName, groupTraces, rootOf } from '../../spans/trace-groups';
+import type { TraceGroups } from '../../spans/trace-groups';
 import type { Log, Span } from '../../spans/span';
+import { togetherReference } from '../../trace/file-parts';
 import type { FilePart } from '../../trace/file-parts';
 import { chooseTrace } from './span-file';
 import type { ChosenTrace, SpanFile } from './span-file';
@@ -39,9 +44,25 @@ export interface SpanReadOptions extends ReadOptions {
   readonly trace?: string | undefined;
   /** The reference to the traces to read (src/trace/file-parts.ts). If the file lacks one, the worst trace is read. */
   readonly part?: string | undefined;
+  /** An identifier as a user gives it. Its first requests are read, in place of `part`. */
+  readonly follow?: string | undefined;
   /** Receives the content of the file. The reader then builds no events, and its problems are no longer meaningful. */
   readonly onSpans?: (file: SpanFile) => void;
 }
+
+/** What all parts of a file have in common. `listed` and `labels` are undefined if it has one trace. */
+interface ParsedSpans extends TraceGroups {
+  readonly source: string;
+  readonly logs: readonly Log[];
+  readonly listed: readonly ListedTrace[] | undefined;
+  readonly labels: readonly string[] | undefined;
+}
+
+/** `ownNotes` are the notes that are about the part, and not about its file. */
+const partsOfTraces = new WeakMap<
+  Trace,
+  { readonly recording: ParsedSpans; readonly options: SpanReadOptions; readonly ownNotes: ReadonlySet<string> }
+>();
 
 /** Extracts the logs from the same file. */
 export type LogsOf<T> = (value: T) => readonly Log[];
@@ -68,86 +89,144 @@ export function createSpansReader<T = JsonStream>(
       return;
     }
     warnOfUnknownStatuses(spans, context);
-    const { groups, traces: spansOfTraces, repeated, linkHoleOf } = yield* groupTraces(spans);
-    const holesOf = (group: readonly Span[]): string[] =>
-      [...truncatedTraceNotes(group), linkHoleOf(group[0]!.trace)].filter((hole) => hole !== undefined);
-    const addTraceHoles = (group: readonly Span[]): void => {
-      const holes = holesOf(group);
-      if (holes.length > 0) addHoles(holes, statedTraceHoles(group), context);
-    };
-    const allLogs = yield* withoutResentLogs(logsOf(value));
+    const traceGroups = yield* groupTraces(spans);
+    const { groups } = traceGroups;
+    const logs = yield* withoutResentLogs(logsOf(value));
     if (options.onSpans !== undefined) {
-      const traces = yield* listTraces(groups, allLogs);
-      return options.onSpans({ traces, logs: allLogs, problems: [...context.problems.listed], holesOf });
+      const traces = yield* listTraces(groups, logs);
+      const holesOf = (group: readonly Span[]): string[] => holesOfGroup(group, traceGroups);
+      return options.onSpans({ traces, logs, problems: [...context.problems.listed], holesOf });
     }
-    const listed = groups.length > 1 ? yield* listTraces(groups, allLogs) : undefined;
-    const ordered = listed?.map((trace) => trace.spans) ?? groups;
+    const listed = groups.length > 1 ? yield* listTraces(groups, logs) : undefined;
     const labels = listed?.slice(0, MAX_GROUPS).map(({ summary }) => traceLabel(summary));
-    const named = options.part === undefined ? undefined : groupsOfReference(ordered.map(traceIdsOf), options.part);
-    const choice = requestedTrace(ordered, options.trace, named, labels, context);
-    if (choice === undefined) return;
-    const reason = listed && notAnalyzedText([choice.index, ...(named ?? [])].map((index) => listed[index]!));
-    if (reason !== undefined) return context.error(reason);
-    const chosen = choice.spans;
-    const fileHoles = { holes: [...context.holes()], recordedHoles: context.builder.trace.recordedHoles };
-    const filePart: FilePart = {
-      ...tracePart(ordered, choice.index, chosen),
-      read: (part) =>
-        readAgain(source, { ...options, execution: 1, trace: undefined, part }, spans, allLogs, fileHoles),
-    };
-    if (listed !== undefined && named !== undefined && named.length > 1) {
-      setFacts(context.builder.trace, { filePart: togetherPart(filePart, options.part!) });
-      const requests = named.map((index) => listed[index]!);
-      for (const request of requests) addTraceHoles(request.spans);
-      const holes = context.holes();
-      return yield* mapTogether(requests, context.builder, { others: listed, holes, onHole: context.hole });
-    }
-    const earlierInput = memoize<void, { spans: Span[]; logs: Log[]; isWholeFile: boolean }>(() => {
-      const earlier = earlierGroupOf(chosen[0]!.trace, spansOfTraces);
-      const ids = new Set(traceIdsOf(earlier));
-      const isWholeFile = ids.size === spansOfTraces.size;
-      return { spans: earlier, logs: logsIn(ids, isWholeFile), isWholeFile };
-    });
-    setFacts(context.builder.trace, { filePart: { ...filePart, wasJoined: () => earlierInput().isWholeFile } });
-    const traces = new Set<string>();
-    const tops: Span[] = [];
-    yield* inRanges(chosen.length, (from, to) => {
-      for (const span of chosen.slice(from, to)) {
-        traces.add(span.trace);
-        if (span.parent === undefined) tops.push(span);
-      }
-    });
-    const title = options.fileName ?? '';
-    if (title === '' || groups.length > 1)
-      context.builder.describe({
-        title: [title, traceGroupName(chosen, rootOf(tops))].filter((part) => part !== '').join(': '),
-      });
-    yield;
-    // A log record without a trace id is ambiguous if there are several groups.
-    const logsIn = (ids: ReadonlySet<string>, isOnlyGroup: boolean): Log[] =>
-      allLogs.filter(({ trace }) => (trace === undefined ? isOnlyGroup : ids.has(trace)));
-    const logs = logsIn(traces, groups.length === 1);
-    yield;
-    addTraceHoles(chosen);
-    const notes = yield* mapSpans(chosen, context.builder, {
-      holes: context.holes(),
-      onHole: context.hole,
-      logs,
-      explain: { others: listed ?? [] },
-      earlierInput,
-      asRecorded: options.times === 'recorded',
-      onClocks: context.clocksDiffer,
-      byService: options.lanes === 'services',
-      onInstances: context.lanesDiffer,
-    });
-    for (const note of notes) context.note(note);
-    if (groups.length > MAX_GROUPS)
-      context.note(
-        `The file has ${grouped(groups.length)} traces; the first ${grouped(MAX_GROUPS)} are listed, and the search finds all.`,
-      );
-    if (repeated > 0)
-      context.note(`${countText(repeated, 'span')} there twice; ${repeated === 1 ? 'it counts' : 'they count'} once.`);
+    yield* readPart({ ...traceGroups, source, logs, listed, labels }, options, context);
   });
+}
+
+/**
+ * Returns a reader that needs no input, and builds another part of the file of a trace from its parsed spans. `missing`
+ * are the notes of the trace's reader. Undefined if the trace has no spans.
+ */
+export function otherPartReader(trace: Trace, missing: readonly string[], part: string): TraceReader | undefined {
+  const earlier = partsOfTraces.get(trace);
+  if (earlier === undefined) return undefined;
+  const { recording, ownNotes } = earlier;
+  const options = { ...earlier.options, execution: 1, trace: undefined, follow: undefined, part };
+  const ofFile = missing.filter((note) => !ownNotes.has(note));
+  const { holes, recordedHoles = [] } = trace;
+  return createReader(recording.source, options, bytesInput(), function* read(_, context) {
+    for (const note of ofFile)
+      if (holes.includes(note)) addHoles([note], recordedHoles, context);
+      else context.note(note);
+    yield* readPart(recording, options, context);
+  });
+}
+
+function readPart(recording: ParsedSpans, options: SpanReadOptions, context: ReadContext): Generator<void, void> {
+  const ownNotes = new Set<string>();
+  const ofFile = new Set(context.holes());
+  const noting =
+    (add: (text: string) => void) =>
+    (text: string): void => {
+      if (!ofFile.has(text)) ownNotes.add(text);
+      add(text);
+    };
+  partsOfTraces.set(context.builder.trace, { recording, options, ownNotes });
+  const [note, hole, recordedHole] = [noting(context.note), noting(context.hole), noting(context.recordedHole)];
+  return mapPart(recording, options, { ...context, note, hole, recordedHole });
+}
+
+function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: ReadContext): Generator<void, void> {
+  const { groups, traces: spansOfTraces, repeated, logs: allLogs, listed, labels } = recording;
+  const addTraceHoles = (group: readonly Span[]): void => {
+    const holes = holesOfGroup(group, recording);
+    if (holes.length > 0) addHoles(holes, statedTraceHoles(group), context);
+  };
+  const ordered = listed?.map((trace) => trace.spans) ?? groups;
+  const part = options.follow === undefined ? options.part : yield* followedPart(options.follow, recording, context);
+  if (part === undefined && options.follow !== undefined) return;
+  const named = part === undefined ? undefined : groupsOfReference(ordered.map(traceIdsOf), part);
+  const choice = requestedTrace(ordered, options.trace, named, labels, context);
+  if (choice === undefined) return;
+  const reason = listed && notAnalyzedText([choice.index, ...(named ?? [])].map((index) => listed[index]!));
+  if (reason !== undefined) return context.error(reason);
+  const chosen = choice.spans;
+  const { trace: drawn } = context.builder;
+  const filePart: FilePart = {
+    ...tracePart(ordered, choice.index, chosen),
+    identifiers: listed && createIdentifierSearch(listed),
+    read: (reference) => readAll(otherPartReader(drawn, drawn.holes, reference)!, ''),
+  };
+  if (listed !== undefined && named !== undefined && named.length > 1) {
+    setFacts(context.builder.trace, { filePart: togetherPart(filePart, part!) });
+    const requests = named.map((index) => listed[index]!);
+    for (const request of requests) addTraceHoles(request.spans);
+    const holes = context.holes();
+    return yield* mapTogether(requests, context.builder, { others: listed, holes, onHole: context.hole });
+  }
+  const earlierInput = memoize<void, { spans: Span[]; logs: Log[]; isWholeFile: boolean }>(() => {
+    const earlier = earlierGroupOf(chosen[0]!.trace, spansOfTraces);
+    const ids = new Set(traceIdsOf(earlier));
+    const isWholeFile = ids.size === spansOfTraces.size;
+    return { spans: earlier, logs: logsIn(ids, isWholeFile), isWholeFile };
+  });
+  setFacts(context.builder.trace, { filePart: { ...filePart, wasJoined: () => earlierInput().isWholeFile } });
+  const traces = new Set<string>();
+  const tops: Span[] = [];
+  yield* inRanges(chosen.length, (from, to) => {
+    for (const span of chosen.slice(from, to)) {
+      traces.add(span.trace);
+      if (span.parent === undefined) tops.push(span);
+    }
+  });
+  const title = options.fileName ?? '';
+  if (title === '' || groups.length > 1)
+    context.builder.describe({
+      title: [title, traceGroupName(chosen, rootOf(tops))].filter((part) => part !== '').join(': '),
+    });
+  yield;
+  // A log record without a trace id is ambiguous if there are several groups.
+  const logsIn = (ids: ReadonlySet<string>, isOnlyGroup: boolean): Log[] =>
+    allLogs.filter(({ trace }) => (trace === undefined ? isOnlyGroup : ids.has(trace)));
+  const logs = logsIn(traces, groups.length === 1);
+  yield;
+  addTraceHoles(chosen);
+  const notes = yield* mapSpans(chosen, context.builder, {
+    holes: context.holes(),
+    onHole: context.hole,
+    logs,
+    explain: { others: listed ?? [] },
+    earlierInput,
+    asRecorded: options.times === 'recorded',
+    onClocks: context.clocksDiffer,
+    byService: options.lanes === 'services',
+    onInstances: context.lanesDiffer,
+  });
+  for (const note of notes) context.note(note);
+  if (groups.length > MAX_GROUPS)
+    context.note(
+      `The file has ${grouped(groups.length)} traces; the first ${grouped(MAX_GROUPS)} are listed, and the search finds all.`,
+    );
+  if (repeated > 0)
+    context.note(`${countText(repeated, 'span')} there twice; ${repeated === 1 ? 'it counts' : 'they count'} once.`);
+}
+
+/** Returns the reference to the first requests of an identifier, or reports why there is none. */
+function* followedPart(
+  typed: string,
+  recording: ParsedSpans,
+  context: ReadContext,
+): Generator<void, string | undefined> {
+  const all = recording.listed ?? (yield* listTraces(recording.groups, recording.logs));
+  const identifier = yield* resolveIdentifier(typed, all);
+  if (typeof identifier === 'string') return void context.error(identifier);
+  const { traces, message } = yield* createIdentifierSearch(all).follow(identifier);
+  if (message !== undefined) context.note(message);
+  return togetherReference(traces);
+}
+
+function holesOfGroup(group: readonly Span[], { linkHoleOf }: TraceGroups): string[] {
+  return [...truncatedTraceNotes(group), linkHoleOf(group[0]!.trace)].filter((hole) => hole !== undefined);
 }
 
 function* withoutResentLogs(logs: readonly Log[]): Generator<void, Log[]> {
@@ -161,24 +240,6 @@ function* withoutResentLogs(logs: readonly Log[]): Generator<void, Log[]> {
 
 function addHoles(holes: readonly string[], recorded: readonly string[], { hole, recordedHole }: ReadContext): void {
   for (const text of holes) (recorded.includes(text) ? recordedHole : hole)(text);
-}
-
-/** Builds a trace from the records that an earlier reader has parsed. */
-function readAgain(
-  source: string,
-  options: SpanReadOptions,
-  spans: readonly Span[],
-  logs: readonly Log[],
-  { holes, recordedHoles }: Pick<Trace, 'holes' | 'recordedHoles'>,
-): TraceReader {
-  const spansOf = (_: Uint8Array, context: ReadContext): readonly Span[] => {
-    addHoles(holes, recordedHoles ?? [], context);
-    return spans;
-  };
-  return readAll(
-    createSpansReader(source, options, bytesInput(), spansOf, () => logs),
-    '',
-  );
 }
 
 /**

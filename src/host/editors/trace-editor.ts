@@ -129,6 +129,8 @@ export function registerTraceEditors(
         showExecution: (execution, isWhole) => trace.showExecution(execution, isWhole),
         showPart: (reference) => trace.showPart(reference),
         findTrace: async () => (await import('../recording/find-in-file')).findInFile(trace, host.onError),
+        followIdentifier: async (identifier, from) =>
+          (await import('../recording/find-in-file')).followInFile(trace, identifier, from),
         showTimes: (times) => trace.showTimes(times),
         showLanes: (lanes) => trace.showLanes(lanes),
         async perspective({ info, trace: shown }, node) {

@@ -2,6 +2,7 @@
 import type { Uri } from 'vscode';
 import type { PerspectiveTable } from '../../rpc/messages';
 import type { ProtocolAction } from '../../rpc/protocol-status';
+import type { Identifier } from '../../trace/identifier';
 import type { Changes } from '../scenario/changes/changes';
 import type { Seeds } from '../scenario/commands/seeds';
 import type { Tables } from '../scenario/commands/tables';
@@ -34,6 +35,8 @@ export interface ViewSource {
   showPart?(reference: string): void;
   /** Recordings with several traces only: searches them. */
   findTrace?(): Promise<void>;
+  /** Recordings with several traces only: draws the requests of an identifier of the trace `from`. */
+  followIdentifier?(identifier: Identifier, from: string): Promise<void>;
   /** Recordings with skewed clocks only. */
   showTimes?(times: 'corrected' | 'recorded'): void;
   showLanes?(lanes: 'instances' | 'services'): void;

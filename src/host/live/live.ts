@@ -200,6 +200,10 @@ export function registerLive(host: Host, context: ExtensionContext, load: () => 
         showExecution: (execution) => feed.showExecution(execution),
         showPart: (reference) => feed.showPart(reference),
         findTrace: async () => void (await commands.executeCommand('faultline.findReceived')),
+        followIdentifier: async (identifier, from) =>
+          (await import('../recording/follow-message')).showFollowMessage(
+            await feed.followIdentifier(identifier, from),
+          ),
         live: feed,
         async perspective({ info, trace }, node) {
           const { comparison } = await import('../compare/comparison');

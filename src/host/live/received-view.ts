@@ -72,8 +72,11 @@ export function registerReceivedView(
     commands.registerCommand('faultline.showHiddenRoutes', () => hide([])),
     commands.registerCommand('faultline.findReceived', async () => {
       const { findTrace } = await import('../recording/find-trace');
-      const trace = await findTrace((query) => feed.list(query), 'received trace', onError);
-      if (trace !== undefined) await show(trace);
+      const choice = await findTrace((query) => feed.list(query), feed.lookUp, 'received trace', onError);
+      if (choice?.identifier === undefined) return choice?.trace === undefined ? undefined : show(choice.trace);
+      const { showFollowMessage } = await import('../recording/follow-message');
+      showFollowMessage(await feed.followIdentifier(choice.identifier));
+      await showDiagram();
     }),
     new Disposable(() => clearTimeout(timer)),
   );

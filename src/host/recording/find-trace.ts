@@ -1,31 +1,44 @@
-/** The search among the traces of a file or of the receiver. It lists their problems first. */
+/** The search among the traces of a file or of the receiver. It lists an identifier to follow, and then their problems. */
 import { QuickInputButtons, QuickPickItemKind, ThemeIcon, window } from 'vscode';
 import type { QuickInputButton, QuickPickItem } from 'vscode';
 import { grouped, groupedCountText } from '../../base/wording/count';
+import { foundIdentifierText } from '../../span-analysis/follow/look-up';
 import type { ListedProblem } from '../../span-analysis/lists/problem-groups';
 import { problemTitle } from '../../span-analysis/lists/problem-text';
 import type { TracePage, TraceQuery } from '../../span-analysis/lists/trace-query';
 import { filterHint } from '../../span-analysis/lists/trace-search';
+import type { FoundIdentifier, Identifier, LookUp } from '../../trace/identifier';
+import { withoutIcons } from '../literal-text';
 import type { Cancellation } from '../slices';
 import { join, problemPickItemOf, quickPickItemOf } from './trace-items';
 
 /** Resolves to undefined if it is cancelled. */
 type ListTraces = (query: TraceQuery, cancellation: Cancellation) => Promise<TracePage | undefined>;
 
-interface Item extends QuickPickItem {
+/** Resolves to undefined if it is cancelled. */
+type LookUpIdentifier = (typed: string, cancellation: Cancellation) => Promise<LookUp | undefined>;
+
+/** The ID of a trace to show, or an identifier to follow. */
+interface Choice {
   readonly trace?: string;
+  readonly identifier?: Identifier;
+}
+
+interface Item extends QuickPickItem, Choice {
   readonly problem?: ListedProblem;
 }
 
 const MAX_ITEMS = 200;
 const MAX_PROBLEMS = 50;
+const MAX_IDENTIFIERS = 10;
 
-/** Resolves to the ID of the chosen trace. `noun` names one trace in the title. */
+/** `noun` names one trace in the title. */
 export function findTrace(
   list: ListTraces,
+  lookUp: LookUpIdentifier,
   noun: string,
   onError: (error: unknown) => void,
-): Promise<string | undefined> {
+): Promise<Choice | undefined> {
   const pick = window.createQuickPick<Item>();
   let newestFirst = false;
   /** The problem whose traces are listed. */
@@ -37,7 +50,13 @@ export function findTrace(
     const own = (current = { isCancellationRequested: false });
     pick.busy = true;
     const query = { from: 0, count: MAX_ITEMS, filter: pick.value, problem: unfolded?.problem.key, newestFirst };
-    const page = await list(query, own);
+    const isTyped = query.filter !== '' && unfolded === undefined;
+    const identifiers = isTyped ? await lookUp(query.filter, own) : undefined;
+    const { found = [], advice } = identifiers ?? {};
+    const followItems = found.slice(0, MAX_IDENTIFIERS).map(followItem);
+    // The first search of a large recording takes longer than this lookup.
+    if (followItems.length > 0 && !own.isCancellationRequested) showItems(followItems);
+    const page = own.isCancellationRequested ? undefined : await list(query, own);
     if (page === undefined || own.isCancellationRequested) return;
     const { traces, total, gap } = page;
     const part = total > traces.length ? `${grouped(traces.length)} of ` : '';
@@ -49,11 +68,16 @@ export function findTrace(
       total === 0 ? filterHint(query.filter) : undefined,
     );
     pick.buttons = [...(unfolded === undefined ? [] : [QuickInputButtons.Back]), sortButton(newestFirst)];
-    pick.items = itemsOf(page, unfolded === undefined && !newestFirst);
+    const adviceItems = advice === undefined ? [] : [adviceItem(advice)];
+    showItems([...followItems, ...itemsOf(page, unfolded === undefined && !newestFirst), ...adviceItems]);
   }
+  /** The list has applied the filter, so the quick pick must not filter again. */
+  const showItems = (items: readonly Item[]): void =>
+    void (pick.items = items.map((item) => ({ ...item, alwaysShow: true })));
   const refresh = (): void => void search().catch(onError);
 
-  pick.placeholder = 'Service, name, "a log line", key=value, >500ms, trace ID, or a status such as “failed”';
+  pick.placeholder =
+    'order 116, a service, a name, "a log line", key=value, >500ms, trace ID, or a status such as “failed”';
   // A quick pick sorts its matches by label. VS Code has this switch, although its types do not declare it yet.
   Object.assign(pick, { sortByLabel: false });
   pick.onDidChangeValue(refresh);
@@ -70,7 +94,9 @@ export function findTrace(
   refresh();
   return new Promise((resolve) => {
     pick.onDidAccept(() => {
-      resolve(pick.selectedItems[0]?.trace);
+      const [item] = pick.selectedItems;
+      if (item !== undefined && (item.trace ?? item.identifier) === undefined) return;
+      resolve(item);
       pick.hide();
     });
     pick.onDidHide(() => {
@@ -96,8 +122,16 @@ function itemsOf({ traces, problems, total }: TracePage, showsProblems: boolean)
   const separator = (label: string): Item => ({ label, kind: QuickPickItemKind.Separator });
   const heading =
     problems.length > MAX_PROBLEMS ? `${MAX_PROBLEMS} of ${grouped(problems.length)} problems` : 'problems';
-  const items =
-    problemItems.length === 0 ? traceItems : [separator(heading), ...problemItems, separator('traces'), ...traceItems];
-  // The list has applied the filter, so the quick pick must not filter again.
-  return items.map((item) => ({ ...item, alwaysShow: true }));
+  return problemItems.length === 0
+    ? traceItems
+    : [separator(heading), ...problemItems, separator('traces'), ...traceItems];
+}
+
+function followItem(found: FoundIdentifier): Item {
+  const { kind, value } = found;
+  return { label: `$(git-merge) Follow ${withoutIcons(foundIdentifierText(found))}`, identifier: { kind, value } };
+}
+
+function adviceItem(advice: string): Item {
+  return { label: '$(info) Nothing to follow', detail: withoutIcons(advice) };
 }

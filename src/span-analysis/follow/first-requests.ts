@@ -1,4 +1,5 @@
 /** Chooses the requests of an identifier that are drawn first. */
+import { BARE_KIND } from '../../spans/identifiers/kinds';
 import { rootOf } from '../../spans/trace-groups';
 import type { Identifier } from '../../trace/identifier';
 import type { ListedTrace } from '../trace-list';
@@ -7,6 +8,7 @@ import type { IdentifierIndex } from './identifier-index';
 import type { OrderFact } from './order-fact';
 import { RECENT_WRITE_NS, pairFacts } from './pair-facts';
 import { rankedFacts } from './recorded-order';
+import { kindOfFirstTarget } from './request-identifiers';
 import { mayWrite, storeUses } from './store-uses';
 import { unconsumedFacts } from './unconsumed-messages';
 
@@ -41,7 +43,8 @@ export function* followIdentifier(
   from?: string,
 ): Generator<void, Followed> {
   const index = yield* identifierIndex(all);
-  const identifier = { kind: index.kindName(kind), value };
+  const origin = kind === BARE_KIND ? index.requests.find(({ summary }) => summary.trace === from) : undefined;
+  const identifier = { kind: index.kindName(origin === undefined ? kind : kindOfFirstTarget(origin.spans)), value };
   const requests = index.requestsOf(identifier);
   const timed = requests.map(timedOf);
   const writers: Timed[] = [];

@@ -2,24 +2,13 @@
 import { grouped, groupedCountText } from '../../base/wording/count';
 import { listText } from '../../base/wording/list';
 import { oneLine, truncatedLine } from '../../base/wording/text';
-import { BARE_KIND, kindOfName } from '../../spans/identifiers/kinds';
+import { BARE_KIND, kindOfField, kindOfName } from '../../spans/identifiers/kinds';
 import { identifierText } from '../../trace/identifier';
-import type { Identifier } from '../../trace/identifier';
+import type { FoundIdentifier, Identifier, LookUp } from '../../trace/identifier';
 import type { ListedTrace } from '../trace-list';
 import { identifierIndex } from './identifier-index';
 import type { IdentifierIndex } from './identifier-index';
 import { requestIdentifiers, requestSubjects } from './request-identifiers';
-
-export interface FoundIdentifier extends Identifier {
-  readonly requestCount: number;
-}
-
-export interface LookUp {
-  /** The identifiers that the text can mean, the likeliest first. */
-  readonly found: readonly FoundIdentifier[];
-  /** Set if none is found, although the text looks like an identifier. It says what to type or to record. */
-  readonly advice?: string | undefined;
-}
 
 /** The groups are the name and the value. */
 const NAMED_VALUE = /^\/?(?:[\w-]+\/)*([\p{L}_][\p{L}\d_.-]*)(?:\s*[=:#/]\s*|\s+[#№]?)["“']?([^\s"”']+)["”']?$/u;
@@ -27,7 +16,12 @@ const MAX_TEXT_CHARS = 300;
 const MAX_SHOWN_CHARS = 60;
 const MAX_EXAMPLES = 5;
 
-export function* lookUpIdentifier(typed: string, all: readonly ListedTrace[]): Generator<void, LookUp> {
+/** With `isRequired`, the user has said that the text is an identifier. */
+export function* lookUpIdentifier(
+  typed: string,
+  all: readonly ListedTrace[],
+  isRequired = false,
+): Generator<void, LookUp> {
   const text = typed.trim();
   const [, name, value] = text.length > MAX_TEXT_CHARS ? [] : (NAMED_VALUE.exec(text) ?? []);
   const bare = /^#?(\S+)$/.exec(text)?.[1];
@@ -39,7 +33,33 @@ export function* lookUpIdentifier(typed: string, all: readonly ListedTrace[]): G
   const ofValue = identifiersWithValue(index, value);
   const named = ofValue.filter((each) => each.kind === index.kindName(kind));
   const found = named.length === 0 && kind === BARE_KIND ? ofValue : named;
-  return found.length > 0 ? { found } : { found, advice: adviceFor({ kind, value }, ofValue, index) };
+  // Most pairs of words are a text to search for, such as “connection refused” or “status 500”.
+  const looksLikeIdentifier = kindOfField(name!) !== undefined && /^[^/]*\d/.test(value);
+  if (found.length > 0 || !(isRequired || looksLikeIdentifier)) return { found };
+  return { found, advice: adviceFor({ kind, value }, ofValue, index) };
+}
+
+/** Returns the one identifier that a text means, or else a message that lists the candidates. */
+export function* resolveIdentifier(typed: string, all: readonly ListedTrace[]): Generator<void, Identifier | string> {
+  const { found, advice } = yield* lookUpIdentifier(typed, all, true);
+  if (found.length === 1) return found[0]!;
+  const text = `“${truncatedLine(typed, MAX_SHOWN_CHARS)}”`;
+  if (found.length > 1) return `${text} is ambiguous. Name one of: ${found.map(foundIdentifierText).join(', ')}.`;
+  return advice ?? `No request records the value ${text}. ${exampleOfEachKind(yield* identifierIndex(all))}`;
+}
+
+function exampleOfEachKind({ requests, kindName }: IdentifierIndex): string {
+  const examples = new Map<string, string>();
+  for (const { kind, value, count } of requests.flatMap(requestIdentifiers))
+    if (count > 0 && !examples.has(kindName(kind)))
+      examples.set(kindName(kind), shown({ kind: kindName(kind), value }));
+  return examples.size === 0
+    ? 'The recording has no identifiers. Record a span attribute such as order.id in each request.'
+    : `The recording has identifiers such as ${listText([...examples.values()], MAX_EXAMPLES)}.`;
+}
+
+function shown(identifier: Identifier): string {
+  return truncatedLine(identifierText(identifier), MAX_SHOWN_CHARS);
 }
 
 /** Returns “order 116 · 4 requests”. */
@@ -61,7 +81,6 @@ function identifiersWithValue(index: IdentifierIndex, value: string): FoundIdent
 }
 
 function adviceFor(wanted: Identifier, ofValue: readonly FoundIdentifier[], index: IdentifierIndex): string {
-  const shown = (identifier: Identifier): string => truncatedLine(identifierText(identifier), MAX_SHOWN_CHARS);
   const values = new Set<string>();
   for (const request of index.requests)
     for (const { kind, value } of requestIdentifiers(request))

@@ -8,6 +8,8 @@ import { rootOf } from '../../spans/trace-groups';
 import { CONFLICT_NOTES } from '../../trace/span-report/overlaps';
 import type { BackgroundNote } from '../../trace/span-report/overlaps';
 import { spanNameForms } from '../operation-names';
+import { accessesOf } from '../overlaps/access';
+import { storeOf } from '../overlaps/store';
 import type { ListedTrace } from '../trace-list';
 import type { OrderFact } from './order-fact';
 
@@ -40,6 +42,20 @@ export const NO_ORDER_FACTS =
 const UNCERTAIN = 'The calls ran on hosts whose clocks may differ by that much, so the order is uncertain.';
 const MAX_COUNTED_ROUTES = 5;
 
+/** Names the calls as recorded, and numbers the requests by their position. */
+export function recordedNames(requests: readonly ListedTrace[]): OrderNames {
+  return {
+    request: (trace) => `request ${requests.findIndex(({ summary }) => summary.trace === trace) + 1}`,
+    call(span) {
+      const { db, message } = factsOf(span);
+      if (db === undefined) return message?.name ?? span.name;
+      const accesses = accessesOf(span, storeOf(span)).all.filter((access) => 'target' in access);
+      const main = accesses.find(({ kind }) => kind !== 'read') ?? accesses[0];
+      return main?.label ?? spanNameForms(db.query ?? span.name, { db }).short;
+    },
+  };
+}
+
 export function orderFactWords(fact: OrderFact, names: OrderNames): OrderWords {
   const { label, text } = certainWords(fact, names);
   return fact.isUncertain ? { label: `${label} (order uncertain)`, text: `${text} ${UNCERTAIN}` } : { label, text };
@@ -49,10 +65,11 @@ function certainWords(fact: OrderFact, { request, call }: OrderNames): OrderWord
   const [own, marked] = [request(fact.request), call(fact.at)];
   const subject = own[0]!.toUpperCase() + own.slice(1);
   if (fact.kind === 'no-consumer') {
-    const messages = fact.count === 1 ? 'this message' : `any of the ${grouped(fact.count)} messages with this name`;
+    const others =
+      fact.count === 1 ? '' : `, or for the ${groupedCountText(fact.count - 1, 'other message')} with that name`;
     return {
       label: 'no consumer is recorded',
-      text: `${subject} sent a message in ${marked}. No consumer is recorded for ${messages}, although other messages of its broker have one. The consumer may be untraced.`,
+      text: `No consumer is recorded for “${marked}” in ${own}${others}. Other messages of its broker have consumers, but this consumer may be untraced.`,
     };
   }
   const [other, otherCall, gap] = [request(fact.otherRequest), call(fact.otherCall), formatDuration(fact.gapUs)];

@@ -92,7 +92,8 @@ function writeAfterOlderRead(late: StoreUse, pair: Pair): OrderFact | undefined 
   );
   const ofTarget = earlier.findLast(({ target }) => target.id === late.target.id);
   // After a miss, the value for the cache comes from the database. Only the latest read of a table can be its source.
-  const sources = earlier.filter(({ store, from }) => isKeyValue && !store.isKeyValue && !(from < ofTarget?.from!));
+  const missedAt = ofTarget?.from ?? -Infinity;
+  const sources = earlier.filter(({ store, from }) => isKeyValue && !store.isKeyValue && from >= missedAt);
   const latest = sources.filter((read) => sources.findLast(({ target }) => target.id === read.target.id) === read);
   for (const read of latest.length > 0 ? latest.reverse() : ofTarget === undefined ? [] : [ofTarget]) {
     const changes = read === ofTarget ? [previous] : pair.counterparts(read).filter(isWrite);
@@ -172,7 +173,9 @@ function writesBeside(use: StoreUse, { counterparts }: Pair): StoreUse[] {
 /** Two requests that both miss a cache write the same value, so their order does not matter. */
 function onlyFillsCaches({ root, uses }: Side): boolean {
   const writes = uses.filter(isWrite);
-  const followsDatabaseRead = uses.some(({ store, from }) => !store.isKeyValue && from <= writes[0]?.from!);
+  const followsDatabaseRead = uses.some(
+    ({ store, from }) => !store.isKeyValue && from <= (writes[0]?.from ?? Infinity),
+  );
   const isReader = /^(?:GET|HEAD)$/.test(factsOf(root).http?.method ?? '') || followsDatabaseRead;
   return isReader && writes.every(({ store, effect }) => store.isKeyValue && effect !== 'delete');
 }

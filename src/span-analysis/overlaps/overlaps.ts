@@ -3,11 +3,13 @@ import { memoize } from '../../base/structures/memoize';
 import { START_PRECISION_NS } from '../../spans/link-spans';
 import { isConnectionWait } from '../../spans/queues';
 import type { Span } from '../../spans/span';
-import type { Overlaps, Subject } from '../../trace/span-report/overlaps';
+import { identifierText } from '../../trace/identifier';
+import type { OverlappingRequest, Overlaps, Subject } from '../../trace/span-report/overlaps';
+import { requestIdentifiers, requestSubjects } from '../follow/request-identifiers';
 import type { ListedTrace } from '../trace-list';
 import { OMITTED_KEY, accessesOf } from './access';
 import { requestOf } from './candidates';
-import type { Selection } from './candidates';
+import type { Match, Selection } from './candidates';
 import { gapTextOf } from './gaps';
 import type { Gap } from './gaps';
 import { poolUsersOf } from './pool-users';
@@ -34,15 +36,26 @@ export function* overlapsOf(
   const selection = createSelector(traces)(spans, selected);
   if (selection === undefined) return { reason: 'no-time', requests: [] };
   const { call, store } = selection;
+  const listed = (matches: readonly Match[]): OverlappingRequest[] =>
+    sameSubjectFirst(matches, traces.find(selection.isOwn)).map((match) => requestOf(match, call));
   if (isConnectionWait(selected)) {
     if (call.to - call.from < START_PRECISION_NS) return { reason: 'no-wait', requests: [] };
-    const requests = (yield* poolUsersOf(selection)).map((match) => requestOf(match, call));
+    const requests = listed(yield* poolUsersOf(selection));
     return { subject: poolSubject(store), requests, gap: gapTextOf(selection, gap) };
   }
   const targets = targetsOf(selection);
   if (targets.all.length === 0) return { reason: accessesOf(selected, store).reason, requests: [] };
-  const requests = (yield* writersOf(selection, targets)).map((match) => requestOf(match, call));
+  const requests = listed(yield* writersOf(selection, targets));
   return { subject: subjectOf(targets.all, store), requests, gap: gapTextOf(selection, gap) };
+}
+
+/** Only the listed requests are read, so the kinds are not joined. */
+function sameSubjectFirst(matches: readonly Match[], own: ListedTrace | undefined): readonly Match[] {
+  if (own === undefined || matches.length < 2) return matches;
+  const subjects = new Set(requestSubjects(own).map(identifierText));
+  const shares = ({ trace }: Match): boolean =>
+    requestIdentifiers(trace).some((each) => subjects.has(identifierText(each)));
+  return [...matches.filter(shares), ...matches.filter((match) => !shares(match))];
 }
 
 /** Returns a function that selects a call among the spans of its request, unless it lacks a start or an end. */

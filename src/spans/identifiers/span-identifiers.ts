@@ -2,11 +2,16 @@
  * Finds the identifiers of a span or a log record. A value counts only with a name beside it, because bare text matches
  * ports, durations and the same number of other things. Nothing is stored: only a follow needs identifiers.
  */
+import { identifierText } from '../../trace/identifier';
+import type { Identifier } from '../../trace/identifier';
+import type { SpanDetail } from '../../trace/span-report/explained';
 import type { Plain, PlainObject } from '../../trace/trace';
 import { factsOf } from '../facts/read-facts';
+import { recordedFacts } from '../facts/recorded-facts';
+import type { SpanFacts } from '../facts/span-facts';
 import type { Span, SpanNote } from '../span';
 import { kindOfField } from './kinds';
-import { addMention } from './mention';
+import { addMention, namesEntity } from './mention';
 import type { Mention } from './mention';
 import { statementMentions } from './statement-mentions';
 import { addUrlMentions } from './url-mentions';
@@ -17,12 +22,26 @@ const MAX_LISTED_VALUES = 20;
 
 /** The same identifier can occur several times. */
 export function spanMentions(span: Span): Mention[] {
+  return recordMentions(factsOf(span), span.attributes, span.notes);
+}
+
+/** Returns each identifier of a span and of its log records once. Those that name a thing come first. */
+export function detailIdentifiers(detail: SpanDetail): Identifier[] {
+  const mentions = recordMentions(recordedFacts(detail, 'server'), detail.attributes, detail.logs);
+  const ordered = [...mentions.filter(namesEntity), ...mentions];
+  return [...new Map(ordered.map(({ kind, value }) => [identifierText({ kind, value }), { kind, value }])).values()];
+}
+
+function recordMentions(
+  { http, db }: SpanFacts,
+  attributes: PlainObject,
+  notes: readonly Pick<SpanNote, 'fields'>[],
+): Mention[] {
   const mentions: Mention[] = [];
-  const { http, db } = factsOf(span);
   if (http !== undefined) addUrlMentions(mentions, http);
   if (db !== undefined) for (const mention of statementMentions(db)) mentions.push(mention);
-  addFieldMentions(mentions, span.attributes);
-  for (const { fields } of span.notes) addFieldMentions(mentions, fields);
+  addFieldMentions(mentions, attributes);
+  for (const { fields } of notes) addFieldMentions(mentions, fields);
   return mentions;
 }
 

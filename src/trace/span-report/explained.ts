@@ -1,4 +1,5 @@
 /** Associates a trace with the analysis of the spans that it was built from. */
+import type { Identifier } from '../identifier';
 import type { PlainObject, Trace } from '../trace';
 import type { SpanId } from './event-keys';
 import type { Explanation, TraceSummary } from './explanation';
@@ -49,6 +50,8 @@ export interface SpanDetail {
   readonly logs: readonly SpanLog[];
   /** The number of logs that were not sent to the view. */
   readonly omittedLogs?: number;
+  /** The identifiers that a view can follow. */
+  readonly identifiers?: readonly Identifier[];
   /** The attributes of the process. */
   readonly process: PlainObject;
 }

@@ -8,6 +8,7 @@ import { missingText } from '../../../src/trace/span-report/text';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
 import { findingsSection } from './findings';
+import { identifierLinks } from './identifier-links';
 import { createLimits } from './limits';
 import { createOverlapLines } from './overlap-lines';
 import { createOverlapList } from './overlap-list';
@@ -63,7 +64,8 @@ export function createExplanationView(store: Store, transport: Transport, onChan
       const selected = selectedSpan(run, explanation);
       if (selected === undefined) return html`<p class="empty">This event belongs to no span.</p>`;
       const overlaps = overlapList(run, explanation, selected.span);
-      return html`<div class="explanation-view">${spanSection(selected, explanation, overlaps)}</div>`;
+      const otherRequests = html`${identifierLinks(run, selected, transport)}${overlaps}`;
+      return html`<div class="explanation-view">${spanSection(selected, explanation, otherRequests)}</div>`;
     },
     setComparison(run, comparison) {
       chosen = { run, comparison };

@@ -30,11 +30,11 @@ export function createSpanSection(
   store: Store,
   openSource: OpenSource,
   onChange: () => void,
-): (selected: SelectedSpan, explanation: Explanation, overlaps: TemplateResult | typeof nothing) => TemplateResult {
+): (selected: SelectedSpan, explanation: Explanation, otherRequests: TemplateResult) => TemplateResult {
   const limits = createLimits(onChange);
   let known: { readonly selected: SelectedSpan; readonly inner: readonly InnerSpan[] } | undefined;
 
-  return function spanSection(selected, { spans, root, together }, overlaps) {
+  return function spanSection(selected, { spans, root, together }, otherRequests) {
     const { span, detail } = selected;
     const trace = together?.requests.find(({ lane }) => lane === spans.lane[span])?.trace ?? selected.trace;
     if (known?.selected !== selected) known = { selected, inner: innerSpansOf(spans, span) };
@@ -44,7 +44,7 @@ export function createSpanSection(
     const section = html`<section class="span" tabindex="0" aria-label="Selected span" aria-busy=${String(detail === undefined)}>
       <h2 class="span-name"><strong>${partiesText(spans, span)}</strong> <bdi>${shortName(detail?.name || nameOf(spans, span))}</bdi></h2>
       <p class="quiet">${timingText(spans, span)}${relations(spans, span)}${startText(detail)}</p>
-      ${outcome(spans, selected)} ${overlaps} ${detail === undefined ? nothing : recordedData(detail)}
+      ${outcome(spans, selected)} ${otherRequests} ${detail === undefined ? nothing : recordedData(detail)}
       ${innerSpans(spans, span, inner)}
       ${
         inner.length === 0 || span === root || together !== undefined

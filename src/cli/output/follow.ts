@@ -1,0 +1,68 @@
+/** The requests of an identifier and their recorded order, in the report and in the JSON of `faultline explain`. */
+import { runToEnd } from '../../base/job';
+import { formatDuration, formatOffset } from '../../base/wording/duration';
+import { oneLine } from '../../base/wording/text';
+import { followIdentifier } from '../../span-analysis/follow/first-requests';
+import { foundIdentifierText, resolveIdentifier } from '../../span-analysis/follow/look-up';
+import {
+  NO_ORDER_FACTS,
+  ORDER_NOTES,
+  countedRequests,
+  orderFactWords,
+  recordedNames,
+  routeAndStatus,
+} from '../../span-analysis/follow/order-text';
+import { recordedOrder } from '../../span-analysis/follow/recorded-order';
+import type { ListedTrace } from '../../span-analysis/trace-list';
+import { rootOf } from '../../spans/trace-groups';
+
+export interface FollowOutput {
+  /** The request that the other fields of the JSON explain: that of the first fact, or else the first one drawn. */
+  readonly trace: string;
+  readonly lines: readonly string[];
+  /** The field `follow`. */
+  readonly json: object;
+}
+
+/** With more requests, the report lists only those that a diagram draws. */
+const MAX_LISTED = 20;
+
+/** Returns a message if the text is ambiguous or unknown. A request has the number of its position among all. */
+export function followOutputOf(typed: string, all: readonly ListedTrace[]): FollowOutput | string {
+  const resolved = runToEnd(resolveIdentifier(typed, all));
+  if (typeof resolved === 'string') return resolved;
+  const { identifier, requests, drawn } = runToEnd(followIdentifier(resolved, all));
+  const order = runToEnd(recordedOrder(drawn, all, identifier));
+  const names = recordedNames(requests);
+  const facts = order.facts.map((fact) => ({
+    kind: fact.kind,
+    text: orderFactWords(fact, names).text,
+    spans: fact.spans.map(({ id }) => id),
+  }));
+  const startOf = ({ spans }: ListedTrace): number => (rootOf(spans)!.start ?? 0) / 1000;
+  const requestLine = (request: ListedTrace): string => {
+    const { trace, service, us } = request.summary;
+    const start = formatOffset(startOf(request) - startOf(requests[0]!));
+    return `- ${names.request(trace)}, at ${start}: ${service} ${routeAndStatus(request)}, ${formatDuration(us)}, trace ${trace}`;
+  };
+  const factLines = facts.map(({ kind, text }) => {
+    const { title, page } = ORDER_NOTES[kind];
+    return `- ${text} Background: ${title} (${page}).`;
+  });
+  const lines = [
+    foundIdentifierText({ ...identifier, requestCount: requests.length }),
+    '',
+    'Requests',
+    ...(requests.length <= MAX_LISTED
+      ? requests.map(requestLine)
+      : [...drawn.map(requestLine), `- ${countedRequests(order.others)}`]),
+    '',
+    'Recorded order',
+    ...(facts.length === 0 ? [NO_ORDER_FACTS] : factLines),
+  ];
+  return {
+    trace: order.facts[0]?.request ?? drawn[0]!.summary.trace,
+    lines: lines.map(oneLine),
+    json: { ...identifier, requests: requests.map(({ summary }) => summary.trace), facts },
+  };
+}
