@@ -129,8 +129,10 @@ export function readError(span: Span, result: Result, allLogs: readonly SpanNote
     thrown === undefined || (described !== undefined && GENERIC.test(thrown))
       ? [described, thrown]
       : [thrown, described];
+  // A reader trims the status, but not the exception's message, which psycopg2 ends with a line break.
+  const includes = (outer: string, inner: string): boolean => outer.includes(inner.trim());
   const isRedundant =
-    other === undefined || CONTENTLESS.test(other) || other.includes(specific!) || specific!.includes(other);
+    other === undefined || CONTENTLESS.test(other) || includes(other, specific!) || includes(specific!, other);
   return {
     type:
       first((fields) => fields['exception.type']) ??

@@ -20,7 +20,7 @@ export interface Receipt extends Envelope {
   readonly error: string | undefined;
 }
 
-type Written = Pick<RecordedSpan, 'name' | 'attributes'> & Partial<Pick<RecordedSpan, 'scope'>>;
+type Written = Pick<RecordedSpan, 'name' | 'attributes'>;
 
 export interface MessagingDialect {
   readonly name: string;
@@ -40,6 +40,8 @@ export interface MessagingDialect {
   /** A batch always starts a trace. */
   batch?(receipts: readonly Receipt[]): Written;
   link?(receipt: Receipt): RecordedSpan['attributes'];
+  /** The event at the end of a consumer's span. */
+  ending?(receipt: Receipt): string;
 }
 
 const operation = (system: string, type: string, destination: string): RecordedSpan['attributes'] => ({
@@ -277,6 +279,7 @@ const BULLMQ: MessagingDialect = {
       'bullmq.job.id': String(offset),
     },
   }),
+  ending: ({ error }) => (error === undefined ? 'job completed' : 'job failed'),
 };
 
 const CELERY: MessagingDialect = {

@@ -145,6 +145,7 @@ export function interpretTraffic({ dialect, subscribers, requests }: Traffic): T
         read.error = span.error = TRANSIENT_REASON;
         span.end = read.end + OVERHEAD_MS;
       }
+      if (dialect.ending) Object.assign(span, { events: [{ name: dialect.ending(receipt), at: span.end }] });
       const [isKilled, row] = [now === 'killed', writeError === undefined ? insert : undefined];
       if (isKilled) killed.add(span);
       copy.message.deliveries.push({ subscriber, span, isKilled, publish: copy.publish, attempt, batchSize: 1, row });
