@@ -11,6 +11,7 @@ import { TOLERANCE_NS, hasFlag, isExecution, nameKey, spansWith } from '../graph
 import type { SpanGraph } from '../graph/span-graph';
 import type { MessageSpans } from './identity';
 import type { Receipt } from './receipts';
+import { consumerKey } from './identity';
 
 export interface MissingHandler extends Receipt {
   readonly orphans: readonly number[];
@@ -25,7 +26,7 @@ export function findMissingHandlers(
   graph: SpanGraph,
   messages: readonly MessageSpans[],
 ): Map<MessageSpans, MissingHandler[]> {
-  const { spans, start, end, service } = graph;
+  const { spans, start, end } = graph;
   const found = new Map<MessageSpans, MissingHandler[]>();
   const handlers = orphansByParent(graph);
   if (handlers.length === 0) return found;
@@ -35,16 +36,14 @@ export function findMissingHandlers(
     return found;
   }
   const workOf = workByScope(graph);
+  const recorded = messages.flatMap(({ receipts }) => receipts.filter(({ isPoll }) => !isPoll));
   for (const orphans of handlers) {
     const first = orphans[0]!;
-    if (isInsideExecution(first)) continue;
-    const work = orphans.filter(isSpecific).map((span) => nameKey(graph, span));
-    const isAlike = ({ span, isPoll }: Receipt): boolean =>
-      !isPoll && spans[span]!.trace === spans[first]!.trace && work.some((key) => workOf.get(span)?.has(key));
-    const example = messages.flatMap(({ receipts }) => receipts).find(isAlike);
-    const message = example && onlyMessage(first, example, isAlike);
+    const example = mostAlike(orphans);
+    if (example === undefined) continue;
+    const message = onlyMessage(first, example);
     if (message === undefined) continue;
-    const sameHandler = (message.receipts.find(isAlike) ?? example!).span;
+    const sameHandler = example.span;
     const [publish = -1, other] = publishesBefore(message, first);
     const known = found.get(message)?.at(-1);
     // A span between the handler and its calls is lost with it, so one run can have several missing parents.
@@ -65,9 +64,24 @@ export function findMissingHandlers(
     return !hasFlag(graph, span, UNSPECIFIC);
   }
 
-  /** The missing parent is then an inner span of that execution. */
-  function isInsideExecution(orphan: number): boolean {
-    return executions.some(
+  /** Returns the recorded handler of their trace that makes most of these calls. */
+  function mostAlike(orphans: readonly number[]): Receipt | undefined {
+    const work = [...new Set(orphans.filter(isSpecific).map((span) => nameKey(graph, span)))];
+    let [best, bestCount]: [Receipt | undefined, number] = [undefined, 0];
+    for (const receipt of recorded) {
+      if (spans[receipt.span]!.trace !== spans[orphans[0]!]!.trace) continue;
+      const count = work.filter((key) => workOf.get(receipt.span)?.has(key)).length;
+      if (count > bestCount) [best, bestCount] = [receipt, count];
+    }
+    if (best === undefined) return undefined;
+    // The missing parent may be an inner span of a handler that ran in that process at the time.
+    const handler = consumerKey(graph, best.span);
+    const isOtherHandler = (span: number): boolean => bestCount === work.length && consumerKey(graph, span) !== handler;
+    return executionsAround(orphans[0]!).every(isOtherHandler) ? best : undefined;
+  }
+
+  function executionsAround(orphan: number): number[] {
+    return executions.filter(
       (span) =>
         start[span]! <= start[orphan]! + TOLERANCE_NS &&
         start[orphan]! < end[span]! &&
@@ -80,18 +94,21 @@ export function findMissingHandlers(
     return [...publishes].filter((publish) => start[publish]! <= start[orphan]! + TOLERANCE_NS);
   }
 
-  /** A message of the same kind that the service has not handled explains the calls without a redelivery. */
-  function onlyMessage(
-    orphan: number,
-    example: Receipt,
-    isAlike: (receipt: Receipt) => boolean,
-  ): MessageSpans | undefined {
+  /** A message of the same kind that the handler has not had explains the calls without a redelivery. */
+  function onlyMessage(orphan: number, example: Receipt): MessageSpans | undefined {
+    const handler = consumerKey(graph, example.span);
+    const isAlike = ({ span, isPoll }: Receipt): boolean => !isPoll && consumerKey(graph, span) === handler;
     const kind = graph.facts[example.publish]?.message?.name;
-    const possible = messages.filter((each) => each.publishes.size === 0 || publishesBefore(each, orphan).length > 0);
+    // A handler that has its publish as its parent is in the trace of that publish.
+    const isInTrace = (span: number): boolean => spans[span]!.trace === spans[orphan]!.trace;
+    const possible = messages.filter(
+      (each) =>
+        (each.publishes.size === 0 || publishesBefore(each, orphan).length > 0) &&
+        ([...each.publishes].some(isInTrace) || each.receipts.some(({ span }) => isInTrace(span))),
+    );
     const unhandled = possible.filter(
       ({ publishes, receipts }) =>
-        [...publishes].some((publish) => graph.facts[publish]!.message?.name === kind) &&
-        receipts.every(({ span, isPoll }) => isPoll || service[span] !== service[orphan]),
+        [...publishes].some((publish) => graph.facts[publish]!.message?.name === kind) && !receipts.some(isAlike),
     );
     if (unhandled.length > 0) return unhandled.length === 1 ? unhandled[0] : undefined;
     const handled = possible.filter(({ receipts }) => receipts.some(isAlike));

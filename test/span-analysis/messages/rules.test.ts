@@ -92,6 +92,19 @@ describe('a killed consumer', () => {
     expect(countsOf(publish('p', 1), ...runs)).toMatchObject([{ delivered: 3 }]);
   });
 
+  it('is told by its calls from another handler that ran in its process', () => {
+    const select = (path: string, at: number, machine: string): Span =>
+      span(path, at, at + 1, { ...on(machine), ...query('SELECT 1 FROM orders') });
+    const audit = [delivery('p/audit', 18, 'a', { name: 'audit' })[0]!, select('audit/read', 19, 'a')];
+    const runs = [
+      select('x/x-read', 20, 'a'),
+      ...killed('x', 20, 'a'),
+      ...delivery('p/b', 40, 'b'),
+      select('b/r', 40, 'b'),
+    ];
+    expect(textsOf(publish('p', 1), ...audit, ...runs)).toEqual([expect.stringContaining('ran process twice')]);
+  });
+
   it('repeats the write of a service that it has called', () => {
     const post: SpanOptions = { kind: 'client', attributes: { 'http.request.method': 'POST', 'url.path': '/labels' } };
     const run = (handler: string, at: number, machine: string): Span[] => [
