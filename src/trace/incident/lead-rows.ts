@@ -8,6 +8,12 @@ import { recordedSpans } from './message-spans';
 import { durationOf, hasFlag, pathTo } from './rows';
 import type { Row, Rows } from './rows';
 
+interface OtherFinding {
+  readonly rows: readonly Row[];
+  readonly isNear: boolean;
+  readonly costsOnlyTime: boolean;
+}
+
 const LANES = 8;
 const FULL: Size = { rows: 16, lanes: LANES };
 const CALM: Size = { rows: 12, lanes: LANES };
@@ -23,32 +29,25 @@ const ENDS_TRANSACTION = SPAN_FLAG.commits | SPAN_FLAG.rollsBack;
 
 /** Returns the rows that are evidence. The other chosen rows are context. */
 export function chooseLeadRows(all: Rows, lead: Lead, choice: Choice): Set<Row> {
-  const { spans, findings, time, summary, root } = all.explanation;
-  const rowsAt = (list: readonly number[]): Row[] => [...new Set(list.flatMap((span) => all.ofSpan[span] ?? []))];
-  const own = rowsAt([...lead.spans, ...(lead.numbered ?? [])]);
+  const own = rowsAt(all, [...lead.spans, ...(lead.numbered ?? [])]);
   const marked = all.ofSpan[lead.marked.span];
   if (marked !== undefined) forceWithPath(choice, marked);
   if (!choice.offer(own, FULL))
     for (const row of [...own.slice(0, 1), ...own.slice(-1), ...own.slice(1, MAX_SINGLE_OFFERS)])
       choice.offer([row], FULL);
-  const near = new Set(choice.rows);
+  const others = otherFindings(all, new Set(choice.rows));
   // A linked job has no path from the request that caused it.
-  choice.force(rowsAt([root]));
-  const others = findings
-    .slice(0, MAX_OTHER_FINDINGS)
-    .map((finding) => ({ finding, rows: rowsAt(recordedSpans(all.explanation, finding)) }));
-  const isNear = (row: Row): boolean => near.has(row) || (row.parent !== undefined && near.has(row.parent));
-  for (const { finding, rows } of others)
-    if (!findingKind(finding).costsOnlyTime && rows.some(isNear)) choice.offer(rows, FULL);
+  choice.force(rowsAt(all, [all.explanation.root]));
+  for (const { rows, isNear, costsOnlyTime } of others) if (isNear && !costsOnlyTime) choice.offer(rows, FULL);
   const evidence = new Set(choice.rows);
+  const subjects = own.filter((row) => evidence.has(row) && (row.call?.kind !== 'publish' || row === marked));
+  chooseContext(all, callsBeside(all, subjects, evidence), others, choice);
+  return evidence;
+}
 
-  // A further call with the name of the lead's calls would contradict their count.
-  const counted = new Set(own.map((row) => operationOf(all, row)));
-  const isSubject = (row: Row): boolean => choice.has(row) && (row.call?.kind !== 'publish' || row === marked);
-  const handlers = new Set(own.filter(isSubject).flatMap((row) => (row.handler >= 0 ? row : (row.parent ?? []))));
-  const beside = [...handlers]
-    .flatMap(({ children }) => children)
-    .filter((row) => row.call !== undefined && !all.foreign.has(row) && !counted.has(operationOf(all, row)));
+/** `beside` are the other calls of the lead's handlers. Each offer is less important than the one before it. */
+function chooseContext(all: Rows, beside: readonly Row[], others: readonly OtherFinding[], choice: Choice): void {
+  const { spans, time, summary, root } = all.explanation;
   const offer = (isWanted: (row: Row) => boolean, limit: Size): void =>
     choice.offerGroups(beside.filter(isWanted), limit);
   offer((row) => hasFlag(spans, row, SPAN_FLAG.writes | SPAN_FLAG.failed), FULL);
@@ -57,17 +56,52 @@ export function chooseLeadRows(all: Rows, lead: Lead, choice: Choice): Set<Row> 
   // A gateway only forwards the request, so its one call names the service that handles it.
   const forwarded = all.ofSpan[root]?.children.filter(({ call }) => call !== undefined) ?? [];
   if (forwarded.length === 1) choice.offer(forwarded, CALM);
-  for (const { finding, rows } of others) if (findingKind(finding).costsOnlyTime) choice.offer(rows, FULL);
+  for (const { rows, costsOnlyTime } of others) if (costsOnlyTime) choice.offer(rows, FULL);
   offer((row) => !hasFlag(spans, row, SPAN_FLAG.query), CALM);
   const [slowest] = time;
-  if (slowest && slowest.us > Math.max(SLOW_US, summary.us * SLOW_SHARE)) choice.offer(rowsAt([slowest.span]), CALM);
-  for (const { rows } of others) choice.offer(rows, CALM);
+  if (slowest && slowest.us > Math.max(SLOW_US, summary.us * SLOW_SHARE))
+    choice.offer(rowsAt(all, [slowest.span]), CALM);
+  // A message that was published twice has a finding for each of its consumers.
+  for (const { rows } of others) choice.offer(rows, rows[0]?.call?.kind === 'delivery' ? SMALL : CALM);
+  // A publish without any delivery would look like a lost message.
+  const undelivered = choice.rows.filter(
+    ({ call, children }) => call?.kind === 'publish' && !children.some(choice.has),
+  );
   choice.offerGroups(
-    choice.rows.flatMap(({ call, children }) => (call?.kind === 'publish' ? children : [])),
+    undelivered.flatMap(({ children }) => children),
     CALM,
   );
   offer((row) => !hasFlag(spans, row, SPAN_FLAG.begins | SPAN_FLAG.besideStatement), SMALL);
-  return evidence;
+}
+
+/** A finding is near if it has a row of the lead's paths, or a call of their handlers. Another consumer is not near. */
+function otherFindings(all: Rows, paths: ReadonlySet<Row>): OtherFinding[] {
+  const { explanation } = all;
+  const isNear = (row: Row): boolean => paths.has(row) || (row.call?.kind !== 'delivery' && paths.has(row.parent!));
+  return explanation.findings.slice(0, MAX_OTHER_FINDINGS).map((finding) => {
+    const rows = rowsAt(all, recordedSpans(explanation, finding));
+    return { rows, isNear: rows.some(isNear), costsOnlyTime: findingKind(finding).costsOnlyTime };
+  });
+}
+
+/** Omits the calls with the name of a subject, or of evidence in their handler. They would contradict its count. */
+function callsBeside(all: Rows, subjects: readonly Row[], evidence: ReadonlySet<Row>): Row[] {
+  const operationsOf = (rows: readonly Row[]): Set<string> => new Set(rows.map((row) => operationOf(all, row)));
+  const counted = operationsOf(subjects);
+  const handlers = new Set(subjects.flatMap((row) => (row.handler >= 0 ? row : (row.parent ?? []))));
+  return [...handlers].flatMap(({ children }) => {
+    const shown = operationsOf(children.filter((row) => evidence.has(row)));
+    const isCounted = (operation: string): boolean => counted.has(operation) || shown.has(operation);
+    // The calls of a missing handler are below its publish, beside the deliveries to other consumers.
+    const isCall = ({ call }: Row): boolean => call !== undefined && call.kind !== 'delivery';
+    return children.filter(
+      (row) => isCall(row) && !evidence.has(row) && !all.foreign.has(row) && !isCounted(operationOf(all, row)),
+    );
+  });
+}
+
+function rowsAt({ ofSpan }: Rows, spans: readonly number[]): Row[] {
+  return [...new Set(spans.flatMap((span) => ofSpan[span] ?? []))];
 }
 
 /** Adds a row in any case. Of a path that is too long, it adds the start and the end. */

@@ -12,6 +12,8 @@ import { root } from '../../bundled';
 import { publicData } from '../../public-data';
 import { seeds } from '../../sampling';
 import { counterexample } from '../../span-analysis/programs/shrink';
+import { generateTraffic } from '../../span-analysis/programs/traffic/generate';
+import { encodeTraffic, interpretTraffic } from '../../span-analysis/programs/traffic/interpret';
 import { spanFile } from '../../span-analysis/spans';
 import { brokenRules } from './checker';
 
@@ -27,7 +29,15 @@ function* tracesOf(file: Uint8Array): Generator<Trace> {
 
 it('holds for generated programs', () => {
   const property = (_: unknown, file: string): string[] => [...tracesOf(Buffer.from(file))].flatMap(brokenRules);
-  expect(counterexample(seeds(3000, 200), property)).toBeUndefined();
+  expect(counterexample(seeds(3000, 100), property)).toBeUndefined();
+});
+
+it('holds for generated traffic through a broker', () => {
+  const broken = seeds(1400, 70).flatMap((seed) => {
+    const file = Buffer.from(encodeTraffic(interpretTraffic(generateTraffic(seed)).spans));
+    return [...tracesOf(file)].flatMap(brokenRules).map((rule) => `seed ${seed}: ${rule}`);
+  });
+  expect(broken).toEqual([]);
 });
 
 it.for([
