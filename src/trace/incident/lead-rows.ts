@@ -4,7 +4,7 @@ import { findingKind } from '../span-report/finding-kinds';
 import { operationOf } from './choice';
 import type { Choice, Size } from './choice';
 import type { Lead } from './incident';
-import { recordedSpans } from './message-spans';
+import { missingHandlerOf, recordedSpans } from './message-spans';
 import { durationOf, hasFlag, pathTo } from './rows';
 import type { Row, Rows } from './rows';
 
@@ -29,7 +29,8 @@ const ENDS_TRANSACTION = SPAN_FLAG.commits | SPAN_FLAG.rollsBack;
 
 /** Returns the rows that are evidence. The other chosen rows are context. */
 export function chooseLeadRows(all: Rows, lead: Lead, choice: Choice): Set<Row> {
-  const own = rowsAt(all, [...lead.spans, ...(lead.numbered ?? [])]);
+  const named = rowsAt(all, [...lead.spans, ...(lead.numbered ?? [])]);
+  const own = [...named, ...callsOfMissingHandlers(all, lead)];
   const marked = all.ofSpan[lead.marked.span];
   if (marked !== undefined) forceWithPath(choice, marked);
   if (!choice.offer(own, FULL))
@@ -98,6 +99,13 @@ function callsBeside(all: Rows, subjects: readonly Row[], evidence: ReadonlySet<
       (row) => isCall(row) && !evidence.has(row) && !all.foreign.has(row) && !isCounted(operationOf(all, row)),
     );
   });
+}
+
+/** A handler without a span is visible only by a call. A numbered write is such a call. */
+function callsOfMissingHandlers(all: Rows, { executions = [], numbered }: Lead): Row[] {
+  const handlers =
+    numbered === undefined ? executions.flatMap((span) => missingHandlerOf(all.explanation, span) ?? []) : [];
+  return handlers.flatMap(({ orphans }) => rowsAt(all, orphans!).find(({ call }) => call !== undefined) ?? []);
 }
 
 function rowsAt({ ofSpan }: Rows, spans: readonly number[]): Row[] {

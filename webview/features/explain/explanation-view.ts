@@ -20,7 +20,8 @@ import { comparisonSection, timeSections } from './time-table';
 import { togetherSection } from './together-section';
 
 export interface ExplanationView {
-  template(run: Run, explanation: Explanation): TemplateResult;
+  /** `note` is the start of the chapter note of the marked finding. */
+  template(run: Run, explanation: Explanation, note: TemplateResult | typeof nothing): TemplateResult;
   spanTemplate(run: Run, explanation: Explanation): TemplateResult;
   /** Shows the comparison that the user chose instead of the automatic one. */
   setComparison(run: number, comparison: TimeComparison): void;
@@ -39,14 +40,15 @@ export function createExplanationView(store: Store, transport: Transport, onChan
   const overlapLines = createOverlapLines(store, transport, onChange);
   let chosen: { readonly run: number; readonly comparison: TimeComparison } | undefined;
   return {
-    template(run, explanation) {
+    template(run, explanation, note) {
       if (explanation.together !== undefined) return togetherSection(explanation.together, transport);
       const span = explanation.focus && explanation.root;
       const comparison = chosen?.run === run.number && span === undefined ? chosen.comparison : explanation.comparison;
       const missing = [missingText(explanation), sharedBatchText(explanation)].filter(Boolean).join(' ');
       limits.resetFor(`${explanation.summary.trace} ${span}`);
       const source = store.spanSelection?.finding === undefined ? undefined : selectedSpan(run, explanation)?.source;
-      const findings = findingsSection(explanation, store, transport, limits, source && sourceLink(source, openSource));
+      const link = source && sourceLink(source, openSource);
+      const findings = findingsSection(explanation, store, transport, limits, link, note);
       const lines = overlapLines(run, explanation);
       const time = timeSections(explanation, store, limits);
       return html`<div class="explanation-view">

@@ -27,7 +27,7 @@ export function findingsSection(
   transport: Transport,
   limits: Limits,
   sourceLink: TemplateResult | undefined,
-  note: TemplateResult | typeof nothing = nothing,
+  note: TemplateResult | typeof nothing,
 ): TemplateResult {
   const { findings } = explanation;
   const isRecovered = findings.length > 0 && findings.every((finding) => finding.isRecovered === true);

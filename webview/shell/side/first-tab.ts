@@ -194,7 +194,7 @@ export function createFirstTab(
     if (run.seenBy !== undefined)
       return html`<p class="empty">The findings are hidden while you see as <bdi>${run.seenBy.name}</bdi>.</p>`;
     const note = store.recordingSteps?.incident?.note === undefined ? nothing : chapter.brief(run);
-    if (run.explanation !== undefined) return html`${explanationView.template(run, run.explanation)}${note}`;
+    if (run.explanation !== undefined) return explanationView.template(run, run.explanation, note);
     if (hasFindings(run)) return clusterView(run);
     const { violations } = run.columns;
     if (violations.length === 0) return html`<p class="empty">${noFindingsText(run.info)}</p>`;
