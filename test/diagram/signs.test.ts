@@ -28,12 +28,12 @@ const resultIn = ({ texts }: Drawing): string =>
   texts.flatMap(({ classes, text }) => (classes[0] === 'ring-label' ? text : [])).join(' ');
 
 test.each(IS_FULL ? [...files.keys()].filter(isOnPath) : ['raft-election', 'quorum-majority'])(
-  'in %s, each message in flight has a separate envelope and no arrowhead',
+  'in %s, each message in flight is a stub or has a separate envelope, and has no arrowhead',
   (id) => {
     for (const step of stepsOf(storyOf(id))) {
       const last = step.frame.lastShown!;
       const pending = (name: string): number[] =>
-        shapesOf(step, name).flatMap(({ event }) => (event > last ? event : []));
+        shapesOf(step, name).flatMap(({ classes, event }) => (event > last && !classes.includes('stub') ? event : []));
       expect(pending('envelope')).toEqual(pending('message'));
       expect(pending('arrow')).toEqual([]);
       // Two messages on one short line can share an envelope.
@@ -140,10 +140,10 @@ describe('a lesson', () => {
     },
   );
 
-  test('has gray envelopes only at the step of its result', () => {
+  test('has gray stubs only at the step of its deciding vote', () => {
     const story = storyOf('raft-election');
     const steps = stepsOf(story);
-    const hasGray = steps.map((step) => shapesOf(step, 'envelope').some(({ classes }) => classes.includes('muted')));
+    const hasGray = steps.map((step) => shapesOf(step, 'message').some(({ classes }) => classes.includes('stub')));
     const resultStep = steps.findIndex((step) => resultIn(step) !== '');
     expect(hasGray).toEqual(steps.map((_, k) => k === resultStep));
   });

@@ -84,7 +84,7 @@ export function hasWaitsInGutter({ rightward, lanes }: Frame): boolean {
 /** Keeps the labels off the breaks, and requests the lengths that the gutter does not have. */
 export function reserveWaits(frame: Frame): void {
   const { base, lanes, left, right } = frame;
-  for (const { event, y, text } of frame.waits) {
+  for (const { event, isBand, y, text } of frame.waits) {
     const [top, bottom] = [y - base - BREAK_HALF_PX, y - base + BREAK_HALF_PX];
     frame.obstacles.push({ left, right, top, bottom, coverable: true, isBreak: true });
     if (hasWaitsInGutter(frame)) continue;
@@ -94,7 +94,12 @@ export function reserveWaits(frame: Frame): void {
       const at = onScreen(frame, x, y - base);
       return { x: at.x, y: at.y + BASELINE_PX, anchor: 'middle', widthPx };
     });
-    const label = { key: keyOf(event, PART.wait), className: 'label later', text, event };
+    const label = {
+      key: keyOf(event, PART.wait),
+      className: isBand ? 'label later banded' : 'label later',
+      text,
+      event,
+    };
     frame.labelRequests.push({ label, priority: IMPORTANCE_OF.fold, candidates, rightward: candidates });
   }
 }

@@ -21,7 +21,7 @@ const LINE_PX = 20;
 const MAX_NAME_PX = 90;
 const NAME_GAP_PX = 8;
 /** The space for a label beyond each end of the axis, and the share of the width that it may take. */
-const END = { px: 96, intervalPx: 52, share: 0.2 };
+const END = { px: 112, intervalPx: 52, share: 0.22 };
 const MIN_AXIS_PX = 120;
 const SIGN_HALF_PX = 6;
 const CHEVRON_PX = 7;

@@ -22,7 +22,7 @@ export interface Foot {
   draw(last: number): SvgNode[];
 }
 
-const MARGIN_PX = { x: 6, y: 2 };
+const MARGIN_PX = { x: 6, y: 1 };
 const PAD_PX = 8;
 /** In a wider picture, the foot stays at the left, where a viewer opens it. */
 const MAX_WIDTH_PX = 1_000;

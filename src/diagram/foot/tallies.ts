@@ -12,8 +12,8 @@ import { drawFootText, fitFootText, footTextPx } from './text';
 import type { FootArea, FootPart, FootText } from './text';
 
 /** The middles of the title, the seats and their captions, and the bottom. */
-const Y = { title: 11, seats: 29, captions: 47, bottom: 56 };
-const SEAT_HALF_PX = 9;
+const Y = { title: 8, seats: 24, captions: 39, bottom: 47 };
+const SEAT_HALF_PX = 8;
 const SEAT_PAD_PX = 10;
 const MAX_SEAT_PX = 96;
 const GAP_PX = { seat: 3, post: 8, tally: 14 };
@@ -74,7 +74,7 @@ function drawTally(scene: Scene, { isReached, round, seats }: Tally, { left, sea
     drawFootText(title, left, y, 'start'),
     drawFootText(need, needX, y, 'start'),
     ...(isReached ? [glyphAt('foot-check', CHECK, needX + needPx - CHECK_PX / 2 + 2, y)] : []),
-    glyphAt('foot-post', `M0 ${-SEAT_HALF_PX - 1}v${2 * SEAT_HALF_PX + 4}`, postX, top + Y.seats),
+    glyphAt('foot-post', `M0 ${-SEAT_HALF_PX - 1}v${2 * SEAT_HALF_PX + 3}`, postX, top + Y.seats),
     ...seats.flatMap((seat, k) => drawSeat(scene, seat, { left: seatLeft(k), top, seatPx })),
   ];
 }

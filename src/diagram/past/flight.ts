@@ -59,7 +59,7 @@ export function drawFlight(layers: Record<'lines' | 'marks', Layer>, { line, rea
 export function drawStub({ lines }: Record<'lines', Layer>, { line, reach }: Flight, look: string): void {
   const { end, x1, y1 } = line;
   const { x, y } = pointAt(line, Math.min(reach, STUB_PX / lengthOf(line)));
-  lines.path(keyOf(end, PART.message), `message ${look}`, `M0 0L${round(x - x1)} ${round(y - y1)}`, x1, y1);
+  lines.path(keyOf(end, PART.message), `message ${look} stub`, `M0 0L${round(x - x1)} ${round(y - y1)}`, x1, y1);
 }
 
 export function strokeOf({ base }: Frame, { line, reach }: Flight): Stroke {

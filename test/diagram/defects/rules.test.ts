@@ -28,6 +28,7 @@ const DENSE_STORIES = [
   'commit-one-no',
   'kafka-truncates-by-epoch',
   'flapping-once-more',
+  'lease-pause',
 ];
 
 let drawn: readonly (readonly [Story, Drawing])[];
@@ -82,8 +83,8 @@ test('the cause of an election gets space before its other effects', () => {
   expect(omitted.filter(({ text }) => /^(?:no heartbeat|elects)/.test(text))).toEqual([]);
 });
 
-test('no break cuts the pause or the lease of lease-pause', () => {
-  expect(drawingOf('lease-pause').frame.waits).toEqual([]);
+test('the long waits in the pause of lease-pause are bands, which do not cut it', () => {
+  expect(drawingOf('lease-pause').frame.waits.map(({ isBand }) => isBand)).toEqual([true, true]);
 });
 
 test('the sample log fits one window', () => {

@@ -29,7 +29,7 @@ function handled({ kind, node, t, cause }: Trace, event: number): number {
 }
 
 /**
- * Rule 1: a story has at most two breaks, and none in a pause. Each wait of more than 20 typical steps has a break with
+ * Rule 1: a story has at most two breaks, and a pause has bands instead. Each wait of more than 20 typical steps has a break with
  * its length, unless a block states at least about that length, or two waits with a break are as long.
  */
 export function unstatedWaits({ trace }: Story, { rows, shapes, texts }: Drawing): string[] {
@@ -44,7 +44,7 @@ export function unstatedWaits({ trace }: Story, { rows, shapes, texts }: Drawing
   );
   // The slowest message and the median interval are upper bounds of any reasonable “typical step”.
   const stepUs = Math.max(latencies.at(-1) ?? 0, positive(intervals)[positive(intervals).length >> 1] ?? Infinity);
-  const breaks = texts.filter((text) => is(text, 'later')).map(({ text }) => lengthOf(text));
+  const breaks = texts.filter((text) => is(text, 'later') && !is(text, 'banded')).map(({ text }) => lengthOf(text));
   if (breaks.length > 2) return [`${breaks.length} breaks`];
   const pauses = rows.flatMap(({ events }) => events).filter((event) => trace.kind[event] === KIND.pause);
   return intervals.flatMap((us, k) => {
@@ -53,7 +53,9 @@ export function unstatedWaits({ trace }: Story, { rows, shapes, texts }: Drawing
     const hasBreak = shapes.some((shape) => is(shape, 'wait') && isBetween(shape.at[1]));
     const isPaused = pauses.some((i) => trace.t[i]! <= rows[k]!.us && trace.t[trace.partner[i]!]! >= rows[k + 1]!.us);
     if (hasBreak && isPaused) return [`${label?.text} cuts a pause`];
-    if (hasBreak) return Math.abs(lengthOf(label?.text ?? '') / us - 1) < 0.02 ? [] : [`${label?.text} for ${us} µs`];
+    const hasBand = shapes.some((shape) => is(shape, 'wait-band') && isBetween(shape.at[1]));
+    if (hasBreak || hasBand)
+      return Math.abs(lengthOf(label?.text ?? '') / us - 1) < 0.02 ? [] : [`${label?.text} for ${us} µs`];
     const isStated = texts.some((text) => is(text, 'duration') && lengthOf(text.text) > 0.78 * us);
     const isMinor = breaks.filter((each) => each > 0.98 * us).length === 2;
     return us > 20 * stepUs && !isStated && !isMinor ? [`${us} µs after ${rows[k]!.us} µs`] : [];

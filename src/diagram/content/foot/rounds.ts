@@ -90,14 +90,17 @@ function messagesOf(
   const { kind, label, node } = columns;
   const first = counts[0]!;
   const members = new Set(states.flatMap(membersOfState).map(columns.nodeIndex));
-  const answered = counts.map((count) => requestBehind(columns, triggerOf(columns, count))).find((send) => send >= 0);
+  // A round that starts with the collector's own vote sends its requests then. Its trigger belongs to another round.
+  const asks = states[0]!.granted.every((name) => columns.nodeIndex(name) === node[first]);
+  const answered = counts
+    .slice(asks ? 1 : 0)
+    .map((count) => requestBehind(columns, triggerOf(columns, count)))
+    .find((send) => send >= 0);
   const trigger = triggerOf(columns, answered ?? first);
   const own = columns.eventsOf(node[first]!);
   const [from, to] = [own.before(trigger), own.before(moments.at(-1)!.to)];
   const events = Array.from({ length: Math.min(to - from, MAX_EVENTS) }, (_, k) => own.at(from + k));
   const sends = events.filter((event) => kind[event] === KIND.send && members.has(receiverOfSend(scene, event)));
-  // A count that already has the votes of others did not ask for them in its own handler.
-  const asks = states[0]!.granted.every((name) => columns.nodeIndex(name) === node[first]);
   const model = answered ?? (asks ? sends.find((send) => triggerOf(columns, send) === trigger) : undefined);
   if (model === undefined) return { requests: [], replies: [] };
   const end = (states.find(({ state }) => state !== 'open') ?? states.at(-1)!).event;
