@@ -132,7 +132,11 @@ export function interpretTraffic({ dialect, subscribers, requests }: Traffic): T
     const fault = faultOf(copy, subscriber);
     const group = subscriber.mode === 'broadcast' ? `${subscriber.group}-${instance + 1}` : subscriber.group;
     const count = fault === undefined ? 1 : fault === 'poison' ? MAX_DELIVERIES : 2;
-    for (let attempt = 1, at = copy.publish.end + QUEUE_MS + instance; attempt <= count; attempt++) {
+    for (
+      let attempt = 1, at = copy.publish.end + QUEUE_MS + instance * (subscriber.lagMs ?? 1);
+      attempt <= count;
+      attempt++
+    ) {
       const now = attempt === 1 || fault === 'poison' ? fault : undefined;
       const writeError = now === 'poison' ? POISON_REASON : now === 'transient' ? TRANSIENT_REASON : undefined;
       const error = now === 'failed-after-write' ? TRANSIENT_REASON : writeError;

@@ -20,6 +20,8 @@ export interface Subscriber {
   readonly topic: string;
   /** With `queue`, one instance gets each message, and with `broadcast` each has its own group. A `batch` is one transaction. */
   readonly mode: 'queue' | 'broadcast' | 'batch';
+  /** The second instance gets each message this much later than the first. The default is 1 ms. */
+  readonly lagMs?: number;
   readonly table: string;
   readonly body: readonly Statement[];
 }
