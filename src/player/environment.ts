@@ -3,6 +3,7 @@ import type { Edition } from '../base/edition';
 import type { NotesEvidence } from '../base/files/moved-file';
 import type { Problem } from '../base/problem';
 import type { Gallery } from '../notes/course/gallery';
+import type { IncidentChoice } from '../diagram/content/sequence/spans/incident-part';
 import type { PictureKind } from '../notes/user/inserted-picture';
 import type { ReaderNote } from '../notes/user/notes-file';
 import type { PinnedNote } from '../rpc/messages';
@@ -26,7 +27,7 @@ export interface LoadedRun {
   /** Whether a diagram of several requests gets a page too. By default none does, because it has other requests. */
   readonly includesDiagram?: ((diagram: AnnotatedDiagram) => boolean) | undefined;
   /** The view of a span trace that is on screen. By default, the shape of the trace decides. */
-  readonly spanView?: { readonly kind: PictureKind; readonly focusSpan?: number | undefined } | undefined;
+  readonly spanView?: { readonly kind: PictureKind; readonly focusSpan?: number | undefined; readonly incidentChoice?: IncidentChoice | undefined } | undefined;
   /** The names of the lanes that the author has hidden in a recording. */
   readonly hiddenLanes?: readonly string[] | undefined;
   /** True for a bundled recording, which keeps all its values. */

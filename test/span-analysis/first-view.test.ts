@@ -13,7 +13,6 @@ import { explainedOf } from '../../src/trace/span-report/explained';
 import type { Explanation } from '../../src/trace/span-report/explanation';
 import { reportLines } from '../../src/trace/span-report/report';
 import { initialSelection } from '../../src/trace/span-report/selection';
-import { laneColour } from '../../src/trace/span-report/service-colours';
 import { findingText, missingText, rowName } from '../../src/trace/span-report/text';
 import {
   FOLD,
@@ -127,13 +126,6 @@ describe('a call', () => {
     const call = [half('3', '2', 'CLIENT', 'web', 20), { ...half('3', '2', 'SERVER', 'api', 19), shared: true }];
     const spans = [half('1', undefined, 'SERVER', 'web', 900), half('2', '1', undefined, 'web', 30), ...call];
     expect(firstRows(explained(JSON.stringify(spans)), 2)).toEqual(['web op1', 'op2 +1']);
-  });
-
-  it('gives each service of HotROD its own colour in a sequence diagram', () => {
-    const { spans } = explained(recorded('hotrod.jaeger.json'));
-    const colours = times(spans.length, (k) => laneColour(spans, spans.lane[k]!));
-    const pairs = colours.map((colour, k) => `${colour} ${spans.service[k]}`);
-    expect([new Set(colours).size, new Set(pairs).size]).toEqual([6, 6]);
   });
 });
 

@@ -10,8 +10,13 @@ export function groupedCountText(count: number, noun: string): string {
 
 /** `first`, `second`, `third`, `4th`, `11th`, `21st` */
 export function ordinal(n: number): string {
+  return ORDINAL_WORDS[n - 1] ?? shortOrdinal(n);
+}
+
+/** Example: `2nd` */
+export function shortOrdinal(n: number): string {
   const isTeen = n % 100 > 10 && n % 100 < 20;
-  return ORDINAL_WORDS[n - 1] ?? `${n}${isTeen ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
+  return `${n}${isTeen ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
 }
 
 export const ORDINAL_WORDS: readonly string[] = ['first', 'second', 'third'];

@@ -10,9 +10,9 @@ import { nearestLine, slopeAt } from './layout/row-boxes';
 const REACH_PX = { lifeline: 10, row: 3 };
 
 export interface SequenceHit {
-  /** The nearest lane, its owner and its x. */
+  /** The nearest lane, its owner and its x. A lane that exists only in the drawing has no owner. */
   readonly lane: number;
-  readonly node: number;
+  readonly node: number | undefined;
   readonly laneX: number;
   readonly part: 'head' | 'arrow' | 'note' | 'lifeline' | 'none';
   /** The nearest row, or -1 in the heads and below the last row. */
@@ -24,7 +24,7 @@ export function sequenceHit(layout: SequenceLayout, x: number, y: number): Seque
   const { boxes, diagram, headsPx, lanes } = layout;
   const distances = diagram.heads.map((_, each) => Math.abs(lanes.xOf(each) - x));
   const lane = distances.indexOf(Math.min(...distances));
-  const nearest = { lane, node: diagram.heads[lane]!.nodes[0]!, laneX: lanes.xOf(lane) };
+  const nearest = { lane, node: diagram.heads[lane]!.nodes[0], laneX: lanes.xOf(lane) };
   if (y < headsPx) return { ...nearest, part: 'head', row: -1 };
 
   const row = nearestLine(boxes, x, y);

@@ -1,5 +1,6 @@
 /** Words a row for a screen reader, with all that its position and its signs show. */
-import type { ArrowRow, NoteRow, SequenceDiagram } from '../content/sequence/rows';
+import { shortOrdinal } from '../../base/wording/count';
+import type { ArrowRow, CallSigns, NoteRow, SequenceDiagram } from '../content/sequence/rows';
 import { branchesWithout } from './layout/frames';
 
 export function rowName(diagram: SequenceDiagram, k: number): string {
@@ -11,8 +12,17 @@ export function rowName(diagram: SequenceDiagram, k: number): string {
     ...diagram.walls.filter(({ from }) => from === k).map(({ name }) => name),
     ...branchesWithout(row, rows[k - 1]).map(({ keyword, label }) => `${keyword} ${label}`.trim()),
     row.is === 'arrow' ? arrowName(diagram, row) : noteName(diagram, row),
+    ...signNames(row.signs),
     ...ended.toReversed().map(({ keyword }) => `end of ${keyword}`),
   ].join('; ');
+}
+
+function signNames({ ordinal, request, time }: CallSigns = {}): string[] {
+  return [
+    request === undefined ? '' : `request ${request}`,
+    ordinal === undefined ? '' : `${shortOrdinal(ordinal)} run`,
+    time === undefined ? '' : `at ${time}`,
+  ].filter((each) => each !== '');
 }
 
 function arrowName(diagram: SequenceDiagram, { departure, end, from, head, paragraphs, remark, to }: ArrowRow): string {

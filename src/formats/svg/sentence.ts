@@ -1,5 +1,6 @@
 /** The bar with the one sentence about the run, below the diagram of an SVG export. */
 import { BOLD_WIDTH_FACTOR } from '../../diagram/frame/ruler';
+import type { SequenceDiagram } from '../../diagram/content/sequence/rows';
 import type { Sentence } from '../../trace/lesson';
 import type { FigureBlock } from './figures';
 import { wrapText } from './notes';
@@ -16,11 +17,11 @@ const MARGIN_PX = 12;
 const MAX_WIDTH_PX = 1_200;
 
 /** `phrase` is the part of the sentence that names the highlight of the picture. */
-export function layOutSentence(sentence: Sentence, pagePx: number, phrase = ''): FigureBlock {
+export function layOutSentence(sentence: Sentence | NonNullable<SequenceDiagram['sentence']>, pagePx: number, phrase = ''): FigureBlock {
   const widthPx = Math.min(pagePx, MAX_WIDTH_PX) - 2 * LEFT_PX;
   const lines = wrapText(sentence.text, (widthPx - 2 * PADDING_PX) / BOLD_WIDTH_FACTOR);
   const barPx = lines.length * LINE_PX + 2 * PADDING_PX;
-  const look = lookOfSentence(sentence);
+  const look = 'look' in sentence ? sentence.look : lookOfSentence(sentence);
   return {
     heightPx: barPx + MARGIN_PX,
     draw(top) {

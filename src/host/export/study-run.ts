@@ -4,6 +4,7 @@ import type { CancellationToken, Uri } from 'vscode';
 import { runToEnd } from '../../base/job';
 import { MAX_MOMENT_EVENTS, groupMoments } from '../../diagram/structure/moments';
 import type { Moment } from '../../diagram/structure/moments';
+import { withIncident } from '../../formats/svg/incident';
 import type { SvgOptions } from '../../formats/svg/options';
 import { writeSvg } from '../../formats/svg/write';
 import { seeTitle } from '../../notes/course/see-title';
@@ -83,7 +84,7 @@ export async function studyRun(
   );
   const noted = notes.flatMap(({ event }) => (event < 0 ? [] : event));
   const story = await storyRowsOf(run, noted);
-  const spans = spanOptionsOf(screen);
+  const spans = spanOptionsOf(screen, trace, noted);
   const wanted = (isSlides ? slidePictures : documentPictures)(trace, notes, story)
     .filter(({ step }) => step < 0 || isShown(step))
     .slice(0, Math.max(0, maxPictures));
@@ -104,7 +105,7 @@ export async function studyRun(
       token,
     );
     if (svg === undefined) return undefined;
-    // A timeline and a tree have all events.
+    // The picture of a span trace is never a range of its events.
     const words = spans !== undefined && picture.step < 0 ? 'The whole run' : picture.words;
     pictures.push({ ...picture, words, address: addressOf(svg) });
   }
@@ -136,9 +137,15 @@ function focusTest(trace: Trace, focusSpan: number | undefined): (event: number)
   return (event) => isEventInFocus(focused, event);
 }
 
-/** Returns undefined unless a timeline or a tree is on screen. */
-function spanOptionsOf(screen: Screen | undefined): SvgOptions | undefined {
-  const kind = screen?.spanView?.kind;
+/** Returns undefined unless a timeline, a tree or an incident is on screen. */
+function spanOptionsOf(screen: Screen | undefined, trace: Trace, noted: readonly number[]): SvgOptions | undefined {
+  const { kind, focusSpan, incidentChoice } = screen?.spanView ?? {};
+  if (kind === 'sequence') {
+    const notes = noted.map((event) => ({ event, text: '' }));
+    const part = { view: kind, story: true, focusSpan, incidentChoice, notes, hiddenLanes: hiddenLaneIds(trace) };
+    const { incident } = withIncident(trace, part);
+    return incident && { story: true, incident, events: incident.events };
+  }
   if (kind === 'tree') return { tree: { folds: undefined } };
   return kind === 'timeline' ? { timeDirection: 'right', spacing: 'scale', story: true } : undefined;
 }

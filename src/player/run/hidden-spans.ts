@@ -15,7 +15,7 @@ type HiddenLanes = ReadonlyMap<number, string>;
 type Fields = { readonly [field: string]: unknown };
 
 /** The fields of findings, rows and summaries that name a service or a lane, and those that name an operation. */
-const PARTY_FIELDS = ['service', 'lane', 'laneName', 'caller', 'callee', 'transitTo', 'peer'];
+const PARTY_FIELDS = ['service', 'lane', 'laneName', 'caller', 'callee', 'transitTo', 'peer', 'broker'];
 const OPERATION_FIELDS = ['name', 'label', 'within'];
 const HOLE_OF_HIDDEN_LANE = 'The recording of a hidden lane is incomplete.';
 

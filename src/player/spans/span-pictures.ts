@@ -1,4 +1,4 @@
-/** The input and the result of drawing the steps of a span trace, as a timeline or as a tree. */
+/** The input and the result of drawing the steps of a span trace, as a timeline, a tree or a sequence diagram. */
 import type { SpanSelection } from '../../trace/span-report/selection';
 import type { TimelineStep, TimelineSteps } from '../deck';
 
@@ -6,6 +6,8 @@ export type Topic = Pick<TimelineStep, 'heading' | 'caption'> & { readonly selec
 
 export interface SpanPictures {
   readonly timeline: TimelineSteps;
+  /** The events whose texts a sequence diagram shows. */
+  readonly events?: readonly number[] | undefined;
   /** A sentence for each part that the pictures omit. */
   readonly omissions: readonly string[];
 }

@@ -1,4 +1,7 @@
-/** Builds the page of a span trace: its timeline or tree, then a step for each finding and each large row of the time table. */
+/**
+ * Builds the page of a span trace: its timeline or tree, then a step for each finding and each large row of the time
+ * table. A sequence diagram has the steps of the editor instead.
+ */
 import { countText } from '../../base/wording/count';
 import { describeSpan } from '../../diagram/timeline/annotations';
 import { TIMELINE_LAYERS } from '../../diagram/timeline/frame';
@@ -9,6 +12,7 @@ import { buildTimeline } from '../../diagram/timeline/timeline';
 import type { Timeline } from '../../diagram/timeline/timeline';
 import { prefersTree } from '../../diagram/tree/default-view';
 import { formatDuration } from '../../base/wording/duration';
+import { opensAsSequence } from '../../trace/incident/opening';
 import type { Explanation } from '../../trace/span-report/explanation';
 import { focusOn, isEventInFocus } from '../../trace/span-report/focus';
 import { reportLines } from '../../trace/span-report/report';
@@ -27,7 +31,7 @@ import { noteNumberHtml } from '../html/note-html';
 import { hiddenLaneIds, hiddenLanesOmission } from '../run/hidden-lanes';
 import { currentStepSvg } from './span-pictures';
 import type { SpanPictures, Topic } from './span-pictures';
-import { togetherPictures } from './together-pictures';
+import { sequencePictures } from './sequence-pictures';
 import { treePictures } from './tree-steps';
 import type { SharedExplanation, SharedTrace } from '../../trace/shared-trace';
 
@@ -41,20 +45,21 @@ export function* timelinePage(
   whole: SharedExplanation,
   allNotes: readonly Note[],
   view: LoadedRun['spanView'],
-): Generator<void, Omit<Page, 'id'>> {
+): Generator<void, Omit<Page, 'id'> & Pick<SpanPictures, 'events'>> {
   const explanation = yield* focusOn(whole, view?.focusSpan ?? whole.root);
   const notes = allNotes.filter(({ event }) => isEventInFocus(explanation, event)).sort((a, b) => a.event - b.event);
   const badges = noteBadges(notes.map(({ event }) => ({ event, text: '' })));
   const [title, facts, ...report] = reportLines(explanation);
   const { term, definition } = criticalPathLegend(explanation);
-  const legend = explanation.path.length === 0 ? '' : term + definition;
+  const isSequence = explanation.together !== undefined || (view === undefined ? opensAsSequence(explanation) : view.kind === 'sequence');
+  const legend = isSequence || explanation.path.length === 0 ? '' : term + definition;
   const noteHtml = ({ event, html }: Note): string =>
     `<div class="p-note" role="note">${badges.has(event) ? `<p>${noteNumberHtml(badges.get(event)!)}</p>` : ''}${html}</div>`;
   const numbered = notes.map((note) => ({ ...note, html: noteHtml(note) }));
   const overview = { heading: '', caption: facts! };
-  const pictures = yield* explanation.together === undefined
-    ? requestPictures(trace, explanation, [overview, ...topicsOf(explanation)], badges, view?.kind)
-    : togetherPictures(trace, explanation.together, overview, numbered, PAGE_PX);
+  const pictures = yield* isSequence
+    ? sequencePictures(trace, overview, numbered, { focusSpan: view?.focusSpan, incidentChoice: view?.incidentChoice, pagePx: PAGE_PX })
+    : requestPictures(trace, explanation, [overview, ...topicsOf(explanation)], badges, view?.kind);
   const { length: findings } = explanation.findings;
   return {
     title: title!,
@@ -62,9 +67,10 @@ export function* timelinePage(
     omissions: [
       ...hiddenLanesOmission(trace),
       ...pictures.omissions,
-      findings > MAX_FINDING_STEPS ? `Only the first ${MAX_FINDING_STEPS} of ${findings} findings have a step.` : '',
+      !isSequence && findings > MAX_FINDING_STEPS ? `Only the first ${MAX_FINDING_STEPS} of ${findings} findings have a step.` : '',
     ].filter((each) => each !== ''),
     timeline: pictures.timeline,
+    events: pictures.events,
   };
 }
 

@@ -7,9 +7,11 @@ import { sharedBatchText } from '../queues/batch-text';
 import { OMITTED_TEXTS } from '../shared-trace';
 import type { SharedExplanation } from '../shared-trace';
 import type { SourceLocation } from '../source-location';
-import type { Explanation, TimeRow } from './explanation';
+import type { Explanation, Finding, TimeRow } from './explanation';
+import { findingKind, isSlowerThanUsual } from './finding-kinds';
 import { callersOf, namesOf } from './focus';
 import { OVERLAPS_HEADING } from './overlap-text';
+import { opensOnFinding } from './selection';
 import {
   comparedRowText,
   comparedText,
@@ -71,7 +73,7 @@ export function reportMarkdown(explanation: SharedExplanation, places?: FindingP
 }
 
 export function reportBodyMarkdown(explanation: SharedExplanation, places?: FindingPlaces): string {
-  return bodyMarkdown(explanation, explanation.overlapLines?.map(({ sharedText }) => sharedText) ?? [], places);
+  return bodyMarkdown(explanation, explanation.overlapLines?.map(({ sharedText }) => sharedText) ?? [], places, isAboutTime(explanation));
 }
 
 /** Returns the report with all recorded texts, for an assistant that has the owner's permission. */
@@ -79,12 +81,23 @@ export function ownerReportMarkdown(explanation: Explanation): string {
   return `${headingMarkdown(explanation)}\n\n${bodyMarkdown(explanation)}\n`;
 }
 
+/** Time is the subject of a review if it has no fault to tell, if the request was slow, or if a call timed out. */
+function isAboutTime(explanation: Explanation): boolean {
+  const { findings } = explanation;
+  if (!opensOnFinding(explanation) || findingKind(findings[0]!).costsOnlyTime) return true;
+  return isSlowerThanUsual(explanation) || findings.some(isTimeout);
+}
+
+function isTimeout(finding: Finding): boolean {
+  return finding.kind === 'late' || ('fault' in finding && (finding.fault === 'timeout' || finding.fault === 'pool-timeout'));
+}
+
 function headingMarkdown(explanation: Explanation): string {
   return `### ${escape(titleOf(explanation))}`;
 }
 
-function bodyMarkdown(explanation: Explanation, overlaps?: readonly string[], places?: FindingPlaces): string {
-  const sections = sectionsOf(explanation, overlaps, places);
+function bodyMarkdown(explanation: Explanation, overlaps?: readonly string[], places?: FindingPlaces, hasTimes = true): string {
+  const sections = sectionsOf(explanation, overlaps, places, hasTimes);
   return [...factsOf(explanation).map(escape), ...sections.map(sectionMarkdown)].join('\n\n');
 }
 
@@ -136,6 +149,7 @@ function sectionsOf(
   explanation: Explanation,
   overlaps: readonly string[] = explanation.overlapLines?.map(({ text }) => text) ?? [],
   places: FindingPlaces = [],
+  hasTimes = true,
 ): Section[] {
   if (explanation.together !== undefined) return togetherSections(explanation.together);
   const { summary, findings, comparison, statement } = explanation;
@@ -148,9 +162,10 @@ function sectionsOf(
       ? []
       : [{ heading: 'Statement', items: [singleSpaced(statement)] }]),
     ...(overlaps.length === 0 ? [] : [{ heading: OVERLAPS_HEADING, items: overlaps }]),
-    ...timeSectionsOf(explanation).map((section) => ({ heading: section.heading, items: timeItems(section) })),
+    ...(hasTimes ? timeSectionsOf(explanation) : []).map((section) => ({ heading: section.heading, items: timeItems(section) })),
   ];
-  if (comparison === undefined) return sections;
+  // A comparison that the user has chosen stays in any report.
+  if (comparison === undefined || (!hasTimes && comparison.medianOf !== undefined)) return sections;
   const differences = mainDifferences(comparison, summary.us).map(
     (row) => `${rowText(row)}: ${comparedRowText(row, comparison)}`,
   );

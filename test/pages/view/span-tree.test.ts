@@ -54,7 +54,7 @@ test('works with the keyboard alone, and Enter and I turn a subtree into a seque
   await press('ArrowLeft', 'Enter');
   await expect.poll(rowCount).toBe(3);
   await press('i');
-  const actors = view.page.locator('fl-sequence-view .seq-service-name');
+  const actors = view.page.locator('fl-sequence-view .seq-name');
   const actorNames = async () => [...new Set(await actors.allTextContents())].sort();
   await expect.poll(actorNames, { timeout: 20_000 }).toEqual(['driver', 'frontend', 'redis']);
   await press('End', 'Home');

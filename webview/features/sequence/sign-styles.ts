@@ -3,8 +3,7 @@ import { css } from 'lit';
 
 export const signStyles = css`
   .client-0,
-  .owner-0,
-  .hue-message {
+  .owner-0 {
     --hue: var(--message);
   }
   .client-1,
@@ -12,23 +11,16 @@ export const signStyles = css`
     --hue: var(--timer);
   }
   .client-2,
-  .owner-2,
-  .hue-work {
+  .owner-2 {
     --hue: var(--work);
   }
-  .owner-3,
-  .hue-cyan {
+  .owner-3 {
     --hue: var(--cyan);
   }
-  .owner-4,
-  .hue-warn {
+  .owner-4 {
     --hue: var(--warn);
   }
-  .hue-good {
-    --hue: var(--good);
-  }
-  .owner-5,
-  .hue-quiet {
+  .owner-5 {
     --hue: var(--quiet);
   }
   .faulty {
@@ -41,7 +33,7 @@ export const signStyles = css`
   .protocol {
     --hue: var(--quiet);
   }
-  :where([class*='client-'], [class*='owner-'], [class*='hue-'], .faulty, .neutral) {
+  :where([class*='client-'], [class*='owner-'], .faulty, .neutral) {
     --hue-tint: color-mix(in srgb, var(--hue) 18%, var(--paper));
     --hue-text: color-mix(in srgb, var(--hue) 60%, var(--ink));
   }
@@ -62,6 +54,20 @@ export const signStyles = css`
   }
   .outcome {
     --result: var(--ink);
+  }
+  .statement {
+    --result: color-mix(in srgb, var(--warn) 60%, var(--ink));
+  }
+  .seq-fold {
+    fill: transparent;
+    outline: none;
+  }
+  .seq-fold:hover {
+    stroke: var(--quiet);
+  }
+  .seq-fold:focus-visible {
+    stroke: var(--vscode-focusBorder, var(--ink));
+    stroke-width: 2;
   }
   .message {
     --arrow: var(--hue, var(--message, var(--ink)));

@@ -17,6 +17,7 @@ export const pictureStyles = css`
   }
   .sequence .seq-label,
   .sequence .seq-remark,
+  .sequence .seq-count,
   .sequence .seq-condition {
     paint-order: stroke;
     stroke: var(--paper);
@@ -43,10 +44,6 @@ export const pictureStyles = css`
     stroke-width: 1.2;
     stroke-linejoin: round;
   }
-  .sequence .seq-service {
-    fill: var(--hue-tint);
-    stroke: var(--hue);
-  }
   .sequence .seq-lifeline,
   .sequence .seq-bar,
   .sequence .seq-block,
@@ -59,8 +56,33 @@ export const pictureStyles = css`
   .sequence .seq-block.seq-narrow {
     fill: color-mix(in srgb, var(--ink) 16%, var(--paper));
   }
+  .sequence .seq-bar.seq-handler,
   .sequence .seq-operation {
     fill: var(--hue-tint, var(--paper));
+  }
+  .sequence .seq-bar.seq-missing,
+  .sequence .seq-plate.seq-missing {
+    fill: var(--paper);
+    stroke-dasharray: 4 3;
+  }
+  .sequence .seq-bar.seq-waiting {
+    stroke-dasharray: 3 3;
+  }
+  .sequence .seq-time,
+  .sequence .seq-count {
+    fill: color-mix(in srgb, var(--ink) 76%, var(--paper));
+    font-size: 11px;
+  }
+  .sequence .seq-time {
+    text-anchor: end;
+  }
+  .sequence .seq-number {
+    fill: var(--hue-text);
+  }
+  .sequence text.seq-number {
+    fill: var(--paper);
+    font-size: 11px;
+    font-weight: 700;
   }
   .sequence .seq-destroyed {
     stroke: var(--lost);

@@ -2,8 +2,8 @@
 import type { ArrowStyle } from '../../../trace/authored';
 import type { Look } from '../../../trace/figures/data';
 import type { QuorumRow } from '../../../trace/quorums/quorum-row';
-import type { ServiceColour } from '../../../trace/span-report/service-colours';
 import type { HeadFacts } from '../heads/head-facts';
+import type { HeadIcon } from '../heads/icons';
 import type { Period } from '../tracks/track';
 
 export interface SequenceDiagram {
@@ -22,26 +22,31 @@ export interface SequenceDiagram {
   readonly bands: readonly RowRange[];
   readonly walls: readonly (RowRange & Wall)[];
   readonly result: SequenceResult | undefined;
+  /** The result of an incident in words. A scenario has its sentence in its scene. */
+  readonly sentence?: { readonly text: string; readonly look: ResultLook } | undefined;
   /** Says which part of a large run the diagram has. */
   readonly omission?: string | undefined;
 }
 
-export interface Head extends Pick<HeadFacts, 'colour' | 'icon'> {
-  /** The owner of the lane is first. */
+export interface Head extends Pick<HeadFacts, 'colour'> {
+  readonly icon: HeadIcon;
+  /** The owner of the lane is first. It is empty for a lane that exists only in the drawing, such as a broker. */
   readonly nodes: readonly number[];
   /** An author's name can have several lines. */
   readonly name: readonly string[];
   readonly subtitles: readonly string[];
-  /** Set for a span trace. */
-  readonly service?: ServiceColour | undefined;
+  /** True for a span trace, whose many lanes need narrow heads. */
+  readonly hasIconAbove?: boolean;
 }
 
 export interface Bar extends RowRange {
   readonly lane: number;
   /** The number of bars beneath it. */
   readonly depth: number;
-  /** Set for a client's operation: its colour class. */
+  /** Set for a client's operation, and for each bar with a `look`: its colour class. */
   readonly colour?: string;
+  /** In a span trace: a handler, a handler whose span is missing, or a wait for a response that does not come. */
+  readonly look?: 'handler' | 'missing' | 'waiting';
 }
 
 /** A period of one lane. Each of its edges is a row. */
@@ -110,6 +115,38 @@ interface RowBase {
   readonly reservedLanes?: readonly number[] | undefined;
   /** Set for both rows of a sloped message: the text that the row has if the message is drawn horizontally. */
   readonly horizontalText?: string | undefined;
+  readonly signs?: CallSigns | undefined;
+}
+
+/** The signs of a row of a span trace. */
+export interface CallSigns {
+  /** Replaces the first paragraph if that needs several lines, so that a line break separates its parts. */
+  readonly parts?: readonly string[] | undefined;
+  /** The text in the gutter. */
+  readonly time?: string | undefined;
+  /** The number of its request, in a diagram of several. */
+  readonly request?: number | undefined;
+  /** 1 for the first run of a repeated write. */
+  readonly ordinal?: number | undefined;
+  /** The colour class of those two numbers. A failure makes only the arrow red. */
+  readonly runColour?: string | undefined;
+  /** True for a publish or a delivery, which ends in an envelope. */
+  readonly isQueued?: boolean | undefined;
+  /** True for the note of a handler whose span is missing. */
+  readonly isMissing?: boolean | undefined;
+  /** The other calls of the handler that the row starts. Its text stands beside the row. */
+  readonly fold?: FoldTarget | undefined;
+  /** The fold whose count is in the row's own text, and the one whose count is in the title of its frame. */
+  readonly counted?: FoldTarget | undefined;
+  readonly loop?: FoldTarget | undefined;
+}
+
+/** A count of calls that are not drawn. A click on it draws them. */
+export interface FoldTarget {
+  readonly id: number | 'all';
+  readonly text: string;
+  /** The accessible name. */
+  readonly name: string;
 }
 
 export interface ArrowRow extends RowBase {
@@ -201,8 +238,11 @@ export interface Tick {
   readonly share?: { readonly count: number; readonly of: number };
 }
 
+/** A `statement` of the recorded order claims no fault. */
+export type ResultLook = 'failure' | 'remedy' | 'outcome' | 'statement';
+
 export interface SequenceResult {
-  readonly look: 'failure' | 'remedy' | 'outcome';
+  readonly look: ResultLook;
   /** True if the ring marks only a cause of the result. The label is then hollow. */
   readonly isAtCause: boolean;
   /** The ascending lines inside the ring, including the label. */

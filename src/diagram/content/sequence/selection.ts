@@ -3,6 +3,7 @@ import { firstWhere } from '../../../base/structures/binary-search';
 import { grouped } from '../../../base/wording/count';
 import { isTimeoutName } from '../../../trace/missed';
 import { followsModel } from '../../../trace/origin';
+import type { Explanation } from '../../../trace/span-report/explanation';
 import { firstFindingEvent } from '../../../trace/span-report/reason-labels';
 import { STORY_KINDS } from '../../../trace/story/story';
 import { KIND, labelOf } from '../../../trace/trace';
@@ -11,17 +12,16 @@ import { hasSmallFigure } from '../tracks/figures';
 import type { ClockChoice } from './clocks';
 import type { FoldedPart } from './frame';
 import { spanCallsOf } from './messages/span-calls';
+import type { IncidentPart } from './spans/incident-part';
 import type { SpanCalls } from './messages/drawn-calls';
 
-export interface SequencePart extends FoldedPart {
+export interface SequencePart extends FoldedPart, Omit<IncidentPart, keyof FoldedPart> {
   /** True if `events` is the story of the run. */
   readonly story?: boolean;
   /** A logical clock is shown only in a story, and only if the diagram has its start. */
   readonly clock?: ClockChoice;
   /** A part of a large run lies around this event. Without it, the part has the first finding. */
   readonly step?: number | undefined;
-  /** The event of a note is always drawn. */
-  readonly notes?: readonly { readonly event: number }[];
 }
 
 interface Selection {
@@ -37,6 +37,11 @@ interface Excerpt {
   readonly hasStart: boolean;
   /** Undefined if it has all events. `to` is exclusive, and `text` starts with “only”. */
   readonly part: { readonly from: number; readonly to: number; readonly text: string } | undefined;
+}
+
+/** The story of a span trace is an incident, which selects its own events. */
+export function isIncident(explanation: Explanation | undefined, { incident, story }: SequencePart): boolean {
+  return explanation !== undefined && story === true && (incident !== undefined || explanation.together === undefined);
 }
 
 export function selectEvents(scene: Scene, options: SequencePart): Selection {

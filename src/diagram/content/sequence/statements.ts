@@ -1,6 +1,6 @@
 /** The content of a sequence diagram, before its texts are wrapped and escaped. A lane is an index from the left. */
 import type { ValueChange } from '../values';
-import type { BlockEdgeSign, Votes } from './rows';
+import type { BlockEdgeSign, CallSigns, ResultLook, Votes } from './rows';
 import type { Position } from '../../structure/positions';
 import type { ArrowStyle, NotePlace } from '../../../trace/authored';
 
@@ -26,6 +26,9 @@ interface Line {
   readonly wall?: number | undefined;
   /** Set for both lines of a sloped message: the text that the line has if the message is drawn horizontally. */
   readonly horizontalText?: string;
+  /** In a span trace: the colour class, and the signs around the text. */
+  readonly colour?: string | undefined;
+  readonly signs?: CallSigns | undefined;
 }
 
 export interface Arrow extends Line {
@@ -143,7 +146,7 @@ export interface SequenceContent {
   /** In the view: the events that an ending draws in gray. */
   readonly background?: ReadonlySet<number> | undefined;
   readonly ring:
-    | { readonly lines: readonly (Arrow | Note)[]; readonly look: 'failure' | 'remedy' | 'outcome' }
+    | { readonly lines: readonly (Arrow | Note)[]; readonly look: ResultLook }
     | undefined;
 }
 

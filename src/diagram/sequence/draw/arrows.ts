@@ -1,12 +1,13 @@
 /** Draws a message, at rest or while it travels. */
 import type { ArrowRow } from '../../content/sequence/rows';
-import { CROSS, ENVELOPE, arrowHead } from '../../frame/glyphs';
+import { CROSS, ENVELOPE, ENVELOPE_SIZE, arrowHead } from '../../frame/glyphs';
 import { interpolate } from '../../past/instant';
 import { ARC, centreX, moved } from '../layout/metrics';
 import type { SequenceLayout } from '../layout/plan';
 import { shapeOf, sideOf } from '../layout/row-shapes';
 import type { Travel } from '../motion';
 import { BAR_PX } from '../layout/block-boxes';
+import { drawCallLabel } from './call-signs';
 import { glyphAt, node, textIn } from './svg-node';
 import type { SvgNode } from './svg-node';
 
@@ -27,7 +28,10 @@ export function drawArrow(
   const isArc = row.from === row.to;
   const direction = row.to <= row.from ? -1 : 1;
   const startX = edgeOf(layout, k, row.from, isArc ? 1 : direction);
-  const endX = row.end === 'head' ? edgeOf(layout, k, row.to, -direction) : point.x;
+  const targetX = row.end === 'head' ? edgeOf(layout, k, row.to, -direction) : point.x;
+  // The arrow of a publish or a delivery points at its envelope.
+  const letterPx = row.signs?.isQueued === true && row.end === 'head' ? direction * (ENVELOPE_SIZE.halfWidth + 1) : 0;
+  const endX = targetX - 2 * letterPx;
   const lineTo = (x: number, look: string): SvgNode => {
     const className = `seq-line ${row.isResponse ? 'response' : ''} ${look}`;
     if (!isArc) return node('line', className, { x1: startX, x2: x, y1: y, y2: y });
@@ -37,7 +41,7 @@ export function drawArrow(
   // A wider halo interrupts a slope that passes behind the label.
   const halo = layout.shapes[k]!.isCrossed === true ? 'seq-crossed' : '';
   const labelOf = (look: string, label = text): SvgNode[] =>
-    label.lines.length === 0 ? [] : [textIn(`seq-label ${look} ${halo}`, moved(label, 0, y))];
+    label.lines.length === 0 ? [] : drawCallLabel(row, `${look} ${halo}`, moved(label, 0, y));
 
   const isCrossed = row.end === 'cross' || row.head === 'cross';
   const colour = isCrossed ? 'faulty' : row.colour;
@@ -47,6 +51,7 @@ export function drawArrow(
     ...labelOf(look),
     lineTo(hasTip ? endX - direction * (HEAD_PX - 2) : endX, look),
     ...endSign(row, look, direction, endX, y + point.y),
+    ...(letterPx === 0 ? [] : [glyphAt(`seq-envelope ${look}`, ENVELOPE, targetX - letterPx, y + point.y)]),
     ...(row.head === 'both' ? endSign(row, look, isArc ? -1 : -direction, startX, y) : []),
     ...(remark ? [textIn(`seq-remark ${look}`, moved(remark, 0, y))] : []),
   ];

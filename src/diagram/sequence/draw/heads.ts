@@ -1,12 +1,12 @@
-/** Draws the heads of the lanes: an icon beside each name, or a coloured box for the service of a span trace. */
+/** Draws the heads of the lanes: an icon beside each name, or above it. */
 import type { HeadFacts } from '../../content/heads/head-facts';
 import { headSubtitle, headTooltip } from '../../content/heads/head-text';
 import { ICON_PATHS, ICON_PX } from '../../content/heads/icons';
 import { fitsIn } from '../../layout/labels';
-import { LINE_PX, boxAt } from '../layout/metrics';
+import { LINE_PX } from '../layout/metrics';
 import type { SequenceLayout } from '../layout/plan';
-import { ICON_GAP_PX, headWidthPx } from '../layout/spread-lanes';
-import { glyphAt, group, node, rect, textAt, textIn } from './svg-node';
+import { ICON_GAP_PX } from '../layout/spread-lanes';
+import { glyphAt, group, node, rect, textAt } from './svg-node';
 import type { SvgNode } from './svg-node';
 
 const TOP_PX = 8;
@@ -16,8 +16,8 @@ const SUBTITLE_GAP_PX = 4;
 /** `present` has the facts of each lane at the current step, which replace the subtitles. */
 export function drawHeads(layout: SequenceLayout, present: readonly HeadFacts[]): SvgNode {
   const { diagram, headsPx, widthPx } = layout;
-  const heads = diagram.heads.map(({ service }, lane) =>
-    group('seq-head', service === undefined ? iconHead(layout, lane, present[lane]) : serviceHead(layout, lane)),
+  const heads = diagram.heads.map(({ hasIconAbove }, lane) =>
+    group('seq-head', hasIconAbove === true ? stackedHead(layout, lane) : iconHead(layout, lane, present[lane])),
   );
   return group('seq-heads', [rect('seq-paper', { left: 0, right: widthPx, top: -1, bottom: headsPx }), ...heads]);
 }
@@ -46,9 +46,12 @@ function presentSubtitle({ lanes }: SequenceLayout, lane: number, name: string, 
   return headSubtitle(hasRound ? facts : { ...facts, round: '' }, name, fits);
 }
 
-function serviceHead({ diagram, fonts, headsPx, lanes }: SequenceLayout, lane: number): SvgNode[] {
-  const head = diagram.heads[lane]!;
-  const lines = [...head.name, ...head.subtitles];
-  const box = boxAt(lanes.xOf(lane), TOP_PX, headWidthPx(head, fonts) + SUBTITLE_GAP_PX, headsPx - TOP_PX - 1);
-  return [rect(`seq-service hue-${head.service}`, box, 3), textIn('seq-service-name', { ...box, lines })];
+function stackedHead({ diagram, lanes }: SequenceLayout, lane: number): SvgNode[] {
+  const { icon, name, subtitles } = diagram.heads[lane]!;
+  const [x, nameTop] = [lanes.xOf(lane), TOP_PX + ICON_PX];
+  return [
+    glyphAt('seq-icon', ICON_PATHS[icon], x - ICON_PX / 2, nameTop - ICON_PX - ICON_GAP_PX),
+    textAt('seq-name', name, x, nameTop),
+    ...(subtitles.length === 0 ? [] : [textAt('seq-subtitle', subtitles, x, nameTop + name.length * LINE_PX)]),
+  ];
 }

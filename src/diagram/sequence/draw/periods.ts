@@ -8,6 +8,8 @@ import type { SvgNode } from './svg-node';
 
 /** The background of a partition extends this far beyond the outer lanes. */
 const BAND_PAD_PX = 14;
+/** The bar of a handler extends beyond its first and last row, so that it shows even with a single row. */
+const HANDLER_PAD_PX = 5;
 
 export function drawTints(layout: SequenceLayout): SvgNode[] {
   const { boxes, diagram, lanes } = layout;
@@ -30,9 +32,10 @@ export function drawLifelines({ diagram, headsPx, heightPx, lanes, openEndY }: S
 }
 
 export function drawBars(layout: SequenceLayout): SvgNode[] {
-  return layout.diagram.bars.map(({ colour, depth, lane, from, to }) => {
+  return layout.diagram.bars.map(({ colour, depth, lane, look, from, to }) => {
     const [x, top] = [layout.lanes.xOf(lane) + (depth * BAR_PX) / 2, yAfter(layout, from - 1)];
     const box = boxAt(x, top, BAR_PX, yAfter(layout, to - 1) - top);
+    if (look !== undefined) return rect(`seq-bar seq-handler seq-${look} ${colour}`, padded(box, 0, HANDLER_PAD_PX), 2);
     return colour === undefined ? rect('seq-bar', box) : rect(`seq-bar seq-operation ${colour}`, box, BAR_PX / 2);
   });
 }

@@ -12,6 +12,7 @@ import { motionStateOf } from '../motion';
 import type { MotionState, SequenceMotion } from '../motion';
 import { drawHeads } from './heads';
 import { drawBlocks } from './blocks';
+import { drawFoldButtons } from './call-signs';
 import { drawSlopeHighlight, drawSlopeLine } from './slopes';
 import { drawBars, drawFrames, drawLifelines, drawTints, drawWalls } from './periods';
 import { drawRow } from './rows';
@@ -28,6 +29,8 @@ export interface SequenceStep {
   readonly heads?: readonly HeadFacts[] | undefined;
   readonly badges?: readonly Badge[] | undefined;
   readonly motion?: SequenceMotion | undefined;
+  /** True if the count of each fold is a button. */
+  readonly opensFolds?: boolean | undefined;
 }
 
 /** The mark of a note. `text` is the number of a footnote. */
@@ -90,6 +93,7 @@ export function drawSequence(layout: SequenceLayout, step: SequenceStep = {}): S
         badges.map((badge) => drawBadge(layout, badge)),
       ),
     ),
+    ...(step.opensFolds === true ? drawFoldButtons(layout) : []),
     drawHeads(layout, heads),
   ];
 }

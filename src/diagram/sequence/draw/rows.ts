@@ -13,6 +13,7 @@ import { drawArrow } from './arrows';
 import { glyphAt, named, node, rect, textAt, textIn } from './svg-node';
 import type { SvgNode } from './svg-node';
 import { blockClass } from './blocks';
+import { drawCallSigns } from './call-signs';
 import { drawSlopeEnd } from './slopes';
 import { drawVotes } from './votes';
 
@@ -27,13 +28,14 @@ export function drawRow(layout: SequenceLayout, k: number, emphasis: Emphasis, t
   const parts = row.is === 'arrow' ? drawMessage(layout, row, k, emphasis, travel) : drawNote(layout, row, k, emphasis);
   const className = `${row.is === 'arrow' ? 'seq-message' : 'seq-note'} ${emphasis === 'seq-lit' ? 'highlighted' : ''}`;
   const attributes = { 'data-line': row.line, ...(row.is === 'note' && { 'data-look': row.look }) };
-  return named(node('g', className, attributes, parts), rowName(layout.diagram, k));
+  return named(node('g', className, attributes, [...parts, ...drawCallSigns(layout, k)]), rowName(layout.diagram, k));
 }
 
 /** A block or a slope shows the position. The invisible box gives a screen reader its place. */
-function drawMarker({ boxes, diagram }: SequenceLayout, k: number, emphasis: Emphasis): SvgNode {
+function drawMarker(layout: SequenceLayout, k: number, emphasis: Emphasis): SvgNode {
+  const { boxes, diagram } = layout;
   const className = `seq-marker ${emphasis === 'seq-lit' ? 'highlighted' : ''}`;
-  const marker = node('g', className, { 'data-line': diagram.rows[k]!.line }, [rect('seq-unframed', boxes[k]!)]);
+  const marker = node('g', className, { 'data-line': diagram.rows[k]!.line }, [rect('seq-unframed', boxes[k]!), ...drawCallSigns(layout, k)]);
   return named(marker, rowName(diagram, k));
 }
 
@@ -54,7 +56,8 @@ function drawNote(layout: SequenceLayout, row: NoteRow, k: number, emphasis: Emp
 }
 
 /** A wide block is the frame of its name. Above a bar, the name has a plate in the colour of that bar. */
-function plateClass({ lanes }: SequenceLayout, { edge, paragraphs }: NoteRow): string {
+function plateClass({ lanes }: SequenceLayout, { edge, paragraphs, signs }: NoteRow): string {
+  if (signs?.isMissing === true) return 'seq-missing';
   if (edge !== undefined) return lanes.blocks.length > 0 ? 'seq-unframed' : `seq-block-plate ${blockClass(edge)}`;
   return paragraphs.length > 0 ? '' : 'seq-borderless';
 }

@@ -9,6 +9,7 @@ import { shapeOf } from '../layout/row-shapes';
 import { lengthOf, pointOn } from '../layout/segments';
 import type { Travel } from '../motion';
 import { HEAD_PX } from './arrows';
+import { drawCallLabel } from './call-signs';
 import { glyphAt, node, rect, textIn } from './svg-node';
 import type { SvgNode } from './svg-node';
 
@@ -46,7 +47,7 @@ export function drawSlopeEnd(
   const { x1, y1, x2, y2 } = slope;
   const look = lookOf(row, emphasis);
   const still = [
-    textIn(`seq-label ${look}`, moved(text, 0, y2)),
+    ...drawCallLabel(row, look, moved(text, 0, y2)),
     row.end === 'envelope'
       ? glyphAt(`seq-envelope ${look}`, ENVELOPE, x2, y2 + 1)
       : glyphAt(`seq-arrowhead ${look}`, arrowHead(x2 - x1, y2 - y1, HEAD_PX), x2, y2),

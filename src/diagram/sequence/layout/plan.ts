@@ -1,6 +1,6 @@
 /** Chooses the lanes and one spacing for the whole story, and gives each shown row its place in it. */
 import { firstWhere } from '../../../base/structures/binary-search';
-import type { Row, SequenceDiagram } from '../../content/sequence/rows';
+import type { Head, Row, SequenceDiagram } from '../../content/sequence/rows';
 import { withoutSlopes } from '../../content/sequence/view/linked-rows';
 import { layOutFrames } from './frames';
 import type { BranchFrame } from './frames';
@@ -86,8 +86,7 @@ interface Plan extends PackedRows {
 }
 
 export function layOutSequence(sloped: SequenceDiagram, viewport: Viewport, fonts = ESTIMATED_FONTS): SequenceLayout {
-  const headsPx =
-    HEADS_PAD_PX + LINE_PX * Math.max(2, ...sloped.heads.map(({ name, subtitles }) => name.length + subtitles.length));
+  const headsPx = HEADS_PAD_PX + LINE_PX * Math.max(2, ...sloped.heads.map(headLineCount));
   const setup = { top: headsPx, fonts, allowsBlocks: true };
   const { diagram, horizontalSends, plan } = planSlopes(sloped, viewport, setup);
   const { widthPx } = plan.lanes;
@@ -101,6 +100,10 @@ export function layOutSequence(sloped: SequenceDiagram, viewport: Viewport, font
   const heightPx = Math.max(plan.bottom, plan.viewBottom);
   const openEndY = hasHiddenRows(diagram) ? plan.bottom : heightPx;
   return { ...plan, diagram, widthPx, heightPx, headsPx, openEndY, horizontalSends, boxes, frames };
+}
+
+function headLineCount({ hasIconAbove, name, subtitles }: Head): number {
+  return name.length + subtitles.length + (hasIconAbove === true ? 1 : 0);
 }
 
 function hasHiddenRows({ isOpenEnded, rows, whole = rows }: SequenceDiagram): boolean {

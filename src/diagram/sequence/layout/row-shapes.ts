@@ -4,6 +4,7 @@ import { TICK_PX } from '../../quorums/ticks';
 import { ARC, LINE_PX, boxAt, centreX, centreY, labelAt, moved, padded, unionOf } from './metrics';
 import type { Box, Fonts, Label, WrappedText } from './metrics';
 import { insetOf } from './block-widths';
+import { withSideSigns } from './call-signs';
 import type { Shape } from './shape';
 import { signShapeOf } from './sign-shapes';
 import { wrapRow } from './row-text';
@@ -29,18 +30,25 @@ const BESIDE_PX = { own: 8, next: 20 };
 const MIN_COVER_PX = 14;
 
 export function shapeOf(row: Row, lanes: Lanes, fonts: Fonts): Shape {
+  const shape = ownShapeOf(row, lanes, fonts);
+  return row.signs === undefined ? shape : withSideSigns(shape, lanes.xOf(-1), lanes.widthPx, fonts);
+}
+
+function ownShapeOf(row: Row, lanes: Lanes, fonts: Fonts): Shape {
   const sign = row.is === 'note' ? signShapeOf(row, lanes, fonts) : undefined;
   if (sign !== undefined) return sign;
   const { font, from, leftPx, padPx, rightPx, to } = textSpaceOf(row, lanes.count, fonts, lanes.blocks);
   const [left, right] = [lanes.xOf(from) + leftPx, lanes.xOf(to) - rightPx];
   const isAcross = row.is === 'arrow' || isAcrossLanes(row.look) || row.lastLane !== undefined;
   const isSloped = row.is === 'arrow' && row.departure !== undefined;
-  const maxPx = isSloped ? MAX_LINE_PX.slope : MAX_LINE_PX[isAcross ? 'arrow' : 'note'];
+  const isFooter = row.is === 'note' && row.look === 'wait' && row.signs !== undefined;
+  const maxPx = isFooter ? Infinity : isSloped ? MAX_LINE_PX.slope : MAX_LINE_PX[isAcross ? 'arrow' : 'note'];
   const text = wrapRow(row, fonts, font, Math.min(right - left - padPx, maxPx));
-  if (row.is === 'arrow' && row.from !== row.to) return arrowShape(row, text, lanes, fonts);
+  const label = { ...text, widthPx: text.widthPx + padPx };
+  if (row.is === 'arrow' && row.from !== row.to) return arrowShape(row, label, lanes, fonts);
   const widthPx = Math.max(text.widthPx + padPx, 2 * MIN_COVER_PX);
   const x = clamp(lanes.xOf(row.is === 'arrow' ? row.from : row.position), left + widthPx / 2, right - widthPx / 2);
-  if (row.is === 'arrow') return arcShape(row, labelAt(text, x, -END_PX.head - text.heightPx), lanes, fonts);
+  if (row.is === 'arrow') return arcShape(row, labelAt(label, x, -END_PX.head - text.heightPx), lanes, fonts);
   if (!isAcross) return noteShape(row, text, x, widthPx, lanes, fonts);
   const [firstLane, lastLane] = row.lastLane === undefined ? [0, lanes.count - 1] : [row.position, row.lastLane];
   const [first, last] = [lanes.xOf(firstLane), lanes.xOf(lastLane)];

@@ -16,7 +16,9 @@ export interface RowText extends WrappedText {
 }
 
 export function wrapRow(row: Row, fonts: Fonts, font: keyof Fonts, maxPx: number): RowText {
-  const text = fonts[font].wrap(row.paragraphs, maxPx);
+  const parts = row.signs?.parts;
+  const isSplit = parts !== undefined && fonts[font].widthPx(row.paragraphs[0]!) > maxPx;
+  const text = fonts[font].wrap(isSplit ? [...parts, ...row.paragraphs.slice(1)] : row.paragraphs, maxPx);
   const lists = row.is === 'note' ? row.lists : [];
   const entries: EntryBox[] = [];
   let { heightPx, widthPx } = text;

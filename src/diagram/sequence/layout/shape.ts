@@ -1,5 +1,6 @@
 /** The geometry of one row, relative to its y. */
 import type { Row } from '../../content/sequence/rows';
+import type { SideSign } from './call-signs';
 import type { Box, Label } from './metrics';
 import type { EntryBox } from './row-text';
 import type { Segment } from './segments';
@@ -14,6 +15,8 @@ export interface Shape {
   readonly body: Box;
   /** The boxes that no other row may touch. Those of an arrow start with its label, its line and its end. */
   readonly parts: readonly Box[];
+  /** The number of a repeated write and the count of a fold, beside the row. */
+  readonly sideSigns?: readonly SideSign[] | undefined;
   readonly remark?: Label | undefined;
   /** The end of an arrow, or the centre of a note's lane in its row of ticks. */
   readonly point: { readonly x: number; readonly y: number };

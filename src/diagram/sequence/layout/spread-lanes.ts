@@ -4,7 +4,8 @@ import { ICON_PX } from '../../content/heads/icons';
 import type { Head, Row } from '../../content/sequence/rows';
 import { blockWidthsOf, insetOf } from './block-widths';
 import type { BlockWidths } from './block-widths';
-import { ARC } from './metrics';
+import { gutterWidthPx, sideSignsPx } from './call-signs';
+import { ARC, RING_PAD_PX } from './metrics';
 import type { Fonts } from './metrics';
 import { wrapRow } from './row-text';
 import { REMARK_GAP_PX, textSpaceOf } from './text-space';
@@ -25,6 +26,7 @@ const BLOCK_GAP_PX = { lane: 24, edge: 5 };
 const MAX_GAP_PX = 310;
 const MIN_HEAD_PX = 64;
 const HEAD_GAP_PX = 10;
+const MIN_MARGIN_PX = 14;
 /** The width of a margin, relative to that of a gap between two lanes. */
 const MARGIN_WEIGHT = 0.4;
 
@@ -51,11 +53,25 @@ export function spreadLanes(
   fonts: Fonts,
   allowsBlocks: boolean,
 ): Lanes {
+  const gutterPx = gutterWidthPx(rows, fonts);
+  const lanes = spreadBesideGutter(heads, rows, viewPx - gutterPx, fonts, allowsBlocks, gutterPx);
+  if (gutterPx === 0) return lanes;
+  return { ...lanes, widthPx: lanes.widthPx + gutterPx, xOf: (position) => lanes.xOf(position) + gutterPx };
+}
+
+function spreadBesideGutter(
+  heads: readonly Head[],
+  rows: readonly Row[],
+  viewPx: number,
+  fonts: Fonts,
+  allowsBlocks: boolean,
+  gutterPx: number,
+): Lanes {
   const count = heads.length;
   const gapsWith = (blocks: BlockWidths, tried: readonly number[]): number[] => {
     const fixedNeeds = [
-      ...headNeeds(heads, fonts),
-      ...rows.flatMap((row) => [...signNeeds(row, fonts, blocks), ...blockNeeds(row, blocks)]),
+      ...headNeeds(heads, fonts, gutterPx),
+      ...rows.flatMap((row) => [...signNeeds(row, fonts, blocks), ...blockNeeds(row, blocks), ...sideSignNeeds(row, count, fonts)]),
     ];
     const lengths = sum(gapsFor(fixedNeeds, count)) > viewPx ? tried.slice(-2, -1) : tried;
     const texts = rows.filter((row) => row.is === 'arrow' || row.edge === undefined || blocks.length === 0);
@@ -84,15 +100,16 @@ function lanesOf(gaps: readonly number[], viewPx: number, blocks: BlockWidths): 
   return { count, widthPx: xOf(count), blocks, xOf };
 }
 
-export function headWidthPx({ name, service, subtitles }: Head, { bold, regular }: Fonts): number {
-  const iconPx = service === undefined ? ICON_PX : 0;
-  const namePx = iconPx + ICON_GAP_PX + Math.max(...name.map((line) => bold.widthPx(line)));
+function headWidthPx({ hasIconAbove, name, subtitles }: Head, { bold, regular }: Fonts): number {
+  const iconPx = hasIconAbove === true ? 0 : ICON_PX + ICON_GAP_PX;
+  const namePx = iconPx + Math.max(...name.map((line) => bold.widthPx(line)));
   return Math.max(MIN_HEAD_PX, namePx, ...subtitles.map((text) => regular.widthPx(text)));
 }
 
-function headNeeds(heads: readonly Head[], fonts: Fonts): Need[] {
+/** The first head can extend over the gutter. */
+function headNeeds(heads: readonly Head[], fonts: Fonts, gutterPx: number): Need[] {
   const halves = heads.map((head) => (headWidthPx(head, fonts) + HEAD_GAP_PX) / 2);
-  return [...halves, 0].map((half, lane) => ({ from: lane - 1, to: lane, px: half + (halves[lane - 1] ?? 0) }));
+  return [...halves, 0].map((half, lane) => ({ from: lane - 1, to: lane, px: lane === 0 ? Math.max(MIN_MARGIN_PX, half - gutterPx) : half + halves[lane - 1]! }));
 }
 
 /** Only the edge of a block or the title of a wall can bring two of those signs side by side. */
@@ -119,11 +136,20 @@ function signNeeds(row: Row, { regular }: Fonts, blocks: BlockWidths): Need[] {
   return [...needs, { from: left, to: left + 1, px: regular.widthPx(remark) + 2 * REMARK_GAP_PX }];
 }
 
+/** The signs beyond an arrowhead may cross other lifelines, but not the edge of the picture. */
+function sideSignNeeds(row: Row, laneCount: number, fonts: Fonts): Need[] {
+  const px = sideSignsPx(row, fonts) + RING_PAD_PX.x;
+  if (row.is === 'note' || px === RING_PAD_PX.x) return [];
+  return [row.from <= row.to ? { from: row.to, to: laneCount, px } : { from: -1, to: row.to, px }];
+}
+
 function textNeed(row: Row, laneCount: number, lengthPx: number, fonts: Fonts, blocks: BlockWidths): Need {
   const { font, from, leftPx, padPx, rightPx, to } = textSpaceOf(row, laneCount, fonts, blocks);
   const innerGaps = Math.max(1, Math.min(to, laneCount - 1) - Math.max(from, 0));
   const gapCount = row.is === 'note' && row.lastLane === undefined ? Math.min(NOTE_GAPS, innerGaps) : innerGaps;
-  const { widthPx } = wrapRow(row, fonts, font, gapCount * lengthPx);
+  // An error has several lines, and would become a tall column between two near lanes.
+  const hasError = row.signs !== undefined && row.paragraphs.length > 1;
+  const { widthPx } = wrapRow(row, fonts, font, Math.max(gapCount, hasError ? NOTE_GAPS : 0) * lengthPx);
   // One more pixel covers the rounding of the lanes.
   return { from, to, px: widthPx + leftPx + padPx + rightPx + 1 };
 }

@@ -2,6 +2,7 @@
 import type { ArrowRow, NoteRow, Row } from '../../content/sequence/rows';
 import { insetOf } from './block-widths';
 import type { BlockWidths } from './block-widths';
+import { discWidthPx } from './call-signs';
 import type { Fonts } from './metrics';
 
 export const DIAL_PX = 15;
@@ -20,13 +21,13 @@ export interface TextSpace {
   readonly to: number;
   readonly leftPx: number;
   readonly rightPx: number;
-  /** The width that a note adds to its text. */
+  /** The width that a note, or the number of a request, adds to the text. */
   readonly padPx: number;
   readonly font: keyof Fonts;
 }
 
 export function textSpaceOf(row: Row, laneCount: number, fonts: Fonts, blocks: BlockWidths): TextSpace {
-  const space = row.is === 'arrow' ? labelSpace(row, fonts) : noteSpace(row, laneCount);
+  const space = row.is === 'arrow' ? { ...labelSpace(row, fonts), padPx: discWidthPx(row) } : noteSpace(row, laneCount);
   if (blocks.length === 0) return space;
   const { font, from, leftPx, padPx, rightPx, to } = space;
   return {

@@ -10,6 +10,7 @@ const TINTS = {
   failure: 'rgba(229, 20, 0, 0.2)',
   remedy: 'rgba(56, 160, 52, 0.24)',
   outcome: 'rgba(0, 120, 212, 0.18)',
+  statement: 'rgba(200, 130, 0, 0.24)',
   waits: 'rgba(200, 160, 0, 0.14)',
   paused: 'rgba(200, 160, 0, 0.14)',
   lost: 'rgba(255, 130, 0, 0.3)',

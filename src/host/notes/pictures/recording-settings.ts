@@ -29,7 +29,7 @@ type Subtree = readonly [key: string, ordinal: number];
 /** The names of lanes are fingerprints, because a hidden lane must not be in the file. */
 export interface RecordingSettings extends Pick<
   PictureScene,
-  'spacing' | 'timeDirection' | 'clocks' | 'tree' | 'laneOrder' | 'hiddenLanes'
+  'spacing' | 'timeDirection' | 'clocks' | 'tree' | 'laneOrder' | 'hiddenLanes' | 'incidentChoice'
 > {
   readonly part: RecordingPart;
   /** The keys of the selected quotations. Releases up to 0.15.0 stored none. */
@@ -67,6 +67,7 @@ export function settingsOf(
     // A logical clock would count through alternatives that exclude each other.
     clocks: info.executions?.isWhole === true ? 'none' : clocks,
     tree: (tree?.folds?.unfolded.length ?? 0) > MAX_STORED_FOLDS ? { folds: undefined } : tree,
+    incidentChoice: scene.view === 'sequence' ? scene.incidentChoice : undefined,
     laneOrder: scene.laneOrder.map(fingerprintOf),
     hiddenLanes: scene.hiddenLanes.map(fingerprintOf),
   };
@@ -77,7 +78,7 @@ export function parseSettings(json: string): RecordingSettings | undefined {
   try {
     const settings = JSON.parse(json) as RecordingSettings;
     const { laneOrder, hiddenLanes, quoted = [], part } = settings;
-    const lists = [laneOrder, hiddenLanes, quoted, part.files ?? [], part.subtree ?? []];
+    const lists = [laneOrder, hiddenLanes, quoted, part.files ?? [], part.subtree ?? [], settings.incidentChoice?.opened ?? []];
     return lists.every(Array.isArray) ? settings : undefined;
   } catch {
     return undefined;

@@ -17,6 +17,7 @@ import { findResponses } from '../../../../trace/responses';
 import { KIND } from '../../../../trace/trace';
 import type { ClockText } from '../clocks';
 import { NO_LANE } from '../order/constraints';
+import { withBrokerLines } from '../spans/broker-lines';
 import { fateRemarks, nameOf } from './message-label';
 import type { Transit } from './message-label';
 import type { Arrow, Note } from '../statements';
@@ -40,6 +41,8 @@ export interface Message extends MessageRef {
   /** The reading of the sender's logical clock, or ''. */
   readonly sentAt: string;
   readonly fold: Fold | undefined;
+  /** True for the arrow from a producer to its broker. */
+  readonly isPublish?: boolean;
 }
 
 /** A message whose other end has no lane is a note. `name` is its label without the remarks. */
@@ -72,7 +75,7 @@ export function messageLines(
       if (isDrawn(frame, message)) lines.push(lineOf(frame, message, 'whole'));
     }
   }
-  return lines;
+  return scene.explanation === undefined ? lines : withBrokerLines(frame, scene.explanation, lines);
 }
 
 /** Returns the line of a message whose send has a note of its own. */

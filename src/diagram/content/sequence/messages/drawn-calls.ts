@@ -14,8 +14,7 @@ export interface Loop {
   readonly spans: readonly number[];
   /** Set if each round is one call. */
   readonly calls?: readonly Call[];
-  /** Replaces the default label. */
-  readonly label?: string;
+  readonly label: string;
 }
 
 export interface SpanCalls {

@@ -1,10 +1,9 @@
 /** Adds what spans record to the lines of a sequence diagram: durations, failures and loops of equal calls. */
-import { grouped } from '../../../../base/wording/count';
 import { formatDuration } from '../../../../base/wording/duration';
 import { truncatedLine } from '../../../../base/wording/text';
 import { SPAN_FLAG, isUnrecovered } from '../../../../trace/span-report/explanation';
 import type { SpanTable } from '../../../../trace/span-report/explanation';
-import { runCount, spanLabel } from '../../../../trace/span-report/operation';
+import { spanLabel } from '../../../../trace/span-report/operation';
 import { reasonLabels } from '../../../../trace/span-report/reason-labels';
 import { hasTimes } from '../../../../trace/span-report/tree-rows';
 import { KIND } from '../../../../trace/trace';
@@ -15,13 +14,11 @@ import { createTogetherMarks } from './together-lines';
 import { isLine } from '../statements';
 import type { Arrow, Note, SequenceContent, Statement } from '../statements';
 
-const MAX_LOOP_NAME_CHARS = 20;
 const MAX_TOOL_NAME_CHARS = 60;
 
 export function withSpanFacts(content: SequenceContent, columns: Columns, calls: SpanCalls): SequenceContent {
   const { spans, spanOfEvent } = calls.explanation;
   const hasFlag = (span: number, flag: number): boolean => (spans.flags[span]! & flag) !== 0;
-  const loopLabel = createLoopLabels(spans);
   const statements = content.statements.map(annotate);
   const annotated = (line: Arrow | Note): Statement => statements[content.statements.indexOf(line)]!;
   const ring = content.ring && { ...content.ring, lines: content.ring.lines.map(annotated).filter(isLine) };
@@ -33,7 +30,7 @@ export function withSpanFacts(content: SequenceContent, columns: Columns, calls:
     if (!isLine(statement) || statement.loop !== undefined || statement.events.length === 0) return statement;
     const loop = calls.loopOf(statement.events[0]!);
     const line = statement.is === 'arrow' ? annotateArrow(withToolName(statement), loop) : annotateNote(statement);
-    return loop === undefined ? line : { ...line, loop: loop.label ?? loopLabel(loop) };
+    return loop === undefined ? line : { ...line, loop: loop.label };
   }
 
   function annotateNote(note: Note): Note {
@@ -63,7 +60,8 @@ export function withSpanFacts(content: SequenceContent, columns: Columns, calls:
   /** The response has the outcome of a call. The request has it if the caller received no response. */
   function annotateArrow(arrow: Arrow, loop: Loop | undefined): Arrow {
     const call = calls.callOf(arrow.events[0]!);
-    if (call === undefined) return arrow;
+    // The call of a delivery is that of its publish, which has its own arrow.
+    if (call === undefined || (arrow.signs?.isQueued === true && arrow.events[0] !== call.request)) return arrow;
     const hasFailed = hasFlag(call.span, SPAN_FLAG.failed);
     // A span on the callee's lane ends with the response, even after a timeout.
     const endsWithResponse =
@@ -100,24 +98,4 @@ function durationRange(spans: SpanTable, calls: readonly Call[]): string {
   if (!calls.every(({ span }) => hasTimes(spans, span))) return '';
   const durations = Float64Array.from(calls, ({ span }) => spans.end[span]! - spans.start[span]!).sort();
   return [...new Set([formatDuration(durations[0]!), formatDuration(durations.at(-1)!)])].join(' to ');
-}
-
-/**
- * Labels a loop with its count, because Mermaid breaks a name in a narrow loop. Adjacent loops with one label would
- * merge, so the label has the name of the calls if an earlier loop has the same count and another name.
- */
-function createLoopLabels({ texts, name, start, end, flags }: SpanTable): (loop: Loop) => string {
-  const firstNameByCount = new Map<number, string>();
-  const middleOf = (span: number): number => (start[span]! + end[span]!) / 2;
-  return ({ spans, calls }) => {
-    const ownName = texts[name[spans[0]!]!]!;
-    const count = runCount({ flags }, spans);
-    if (count === 1) return `one statement in ${grouped(spans.length)} spans`;
-    if (!firstNameByCount.has(count)) firstNameByCount.set(count, ownName);
-    const needsName = firstNameByCount.get(count) !== ownName;
-    const noun = calls === undefined ? 'times' : 'calls';
-    const label = `${grouped(count)} ${needsName ? `× ${truncatedLine(ownName, MAX_LOOP_NAME_CHARS)}` : noun}`;
-    const overlaps = spans.some((span, k) => k > 0 && start[span]! < middleOf(spans[k - 1]!));
-    return overlaps ? `${label}, overlapping` : label;
-  };
 }

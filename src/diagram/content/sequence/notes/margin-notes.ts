@@ -12,7 +12,7 @@ import { MAX_TEXT_CHARS } from './facts';
 import { isLine } from '../statements';
 import type { Arrow, Note, Statement } from '../statements';
 
-export const SENTENCE_SIGNS = { failure: '✗ ', remedy: '✓ ', outcome: '' } as const;
+export const SENTENCE_SIGNS = { failure: '✗ ', remedy: '✓ ', outcome: '', statement: '! ' } as const;
 
 export interface PinnedText {
   /** -1 for a note about the whole run. */

@@ -1,0 +1,188 @@
+/** The lines of one call. Its reply shares the row of its request, unless it is a failure or comes too late. */
+import { formatDuration } from '../../../../base/wording/duration';
+import type { DrawnCall } from '../../../../trace/incident/incident';
+import { isUnrecovered } from '../../../../trace/span-report/explanation';
+import { generalLabel, operationName, spanLabel } from '../../../../trace/span-report/operation';
+import { KIND, labelOf } from '../../../../trace/trace';
+import type { Arrow, Note } from '../statements';
+import {
+  WARNING_COLOUR,
+  failureColour,
+  failureText,
+  hasSpanFlag,
+  recordedEvents,
+  runColour,
+  shortLabel,
+  spanDuration,
+} from './line-context';
+import type { LineContext } from './line-context';
+import type { BarStart, PlacedLine } from './placed-lines';
+import { queueLabel } from './queue-labels';
+
+/** A call states its duration if it has this share of the request's time, and is not trivially short. */
+const LONG_CALL = { share: 0.25, minUs: 20_000 };
+/** The label of a reply without a status. */
+const NO_STATUS = 'reply';
+
+/** What a row says after the name of its call. */
+interface Outcome {
+  readonly status?: string | undefined;
+  readonly remark?: string | undefined;
+  readonly failure?: string | undefined;
+  readonly events?: readonly number[];
+}
+
+export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
+  const { span } = call;
+  if (call.kind === 'call' && hasSpanFlag(context, span, 'abandoned')) return abandonedLines(context, call);
+  const failed = [span, call.kind === 'publish' ? -1 : call.handler].find((each) => hasSpanFlag(context, each, 'failed'));
+  const hasInnerLines = call.kind !== 'publish' && context.hasInnerLines(call.handler);
+  const [status, events] = [statusOf(context, call), endEvents(context, call)];
+  if (failed === undefined) {
+    const remark = !hasInnerLines && isLong(context, call) ? spanDuration(context, span) : undefined;
+    return [requestLine(context, call, { status, remark, events })];
+  }
+  const failure = call.reason === undefined && isErrorStatus(status) ? undefined : failureText(call.reason);
+  const look = { colour: failureColour(context, failed), hasFailed: isUnrecovered(context.explanation.spans, failed) };
+  if (!hasInnerLines) {
+    const remark = isLong(context, call) ? spanDuration(context, span) : undefined;
+    const placed = requestLine(context, call, { status, remark, failure, events });
+    return [{ ...placed, line: { ...placed.line, ...look } }];
+  }
+  const paragraphs = [status, failure].filter((each) => each !== undefined);
+  const hasReply = call.response >= 0 || (call.kind === 'call' && call.from < 0);
+  const end = hasReply ? replyLine(context, call, paragraphs) : endNote(context, call.handler, call.reason === undefined ? ['✕ handler fails'] : paragraphs);
+  return [requestLine(context, call, {}), { ...end, line: { ...end.line, ...look } }];
+}
+
+/** The caller waits until it gives up. The callee may still finish, and its reply then ends in a cross. */
+function abandonedLines(context: LineContext, call: DrawnCall): PlacedLine[] {
+  const { spans } = context.explanation;
+  const { handler, reason, response, span } = call;
+  const request = requestLine(context, call, {});
+  const duration = spanDuration(context, span);
+  const verb = hasSpanFlag(context, span, 'cancelled') ? 'cancelled' : 'no response';
+  const paragraphs = [duration === '' ? verb : `${verb} after ${duration}`, ...(reason === undefined ? [] : [failureText(reason)])];
+  const note = endNote(context, span, paragraphs, call.from);
+  const wait: BarStart = { party: call.from, until: note.rank, look: 'waiting', colour: WARNING_COLOUR };
+  const lines: PlacedLine[] = [
+    // The work of a handler can outlast its span, which ends when the connection closes.
+    { ...request, bars: [...request.bars!.map((bar) => ({ ...bar, until: Math.max(bar.until, lastInnerRank(context, handler)) })), wait] },
+    { ...note, line: { ...note.line, colour: WARNING_COLOUR, hasFailed: isUnrecovered(spans, span) } },
+  ];
+  if (response < 0) return lines;
+  const lateUs = handler < 0 || handler === span ? 0 : spans.end[handler]! - spans.end[span]!;
+  const { kind, partner } = context.scene.columns;
+  const fate = lateUs > 0 ? `${formatDuration(lateUs)} too late` : 'not received';
+  const label = [statusOf(context, call) ?? NO_STATUS, fate].join(', ');
+  const reply = replyLine(context, call, [label]);
+  const isLost = lateUs > 0 || kind[partner[response]!] === KIND.lose;
+  return [...lines, { ...reply, arrival: undefined, line: { ...(reply.line as Arrow), fate: isLost ? 'lost' : 'unknown' } }];
+}
+
+function lastInnerRank({ explanation, incident, rankOf }: LineContext, handler: number): number {
+  const { parent } = explanation.spans;
+  const isInside = (span: number): boolean => {
+    let up = span;
+    while (up >= 0 && up !== handler) up = parent[up]!;
+    return up >= 0;
+  };
+  return rankOf(incident.calls.findLast(({ span }) => span !== handler && isInside(span))?.request ?? -1);
+}
+
+function requestLine(context: LineContext, call: DrawnCall, { events = [], failure, remark, status }: Outcome): PlacedLine {
+  const { explanation, parties, rankOf, scene, timeOf } = context;
+  const { firstEvent, lastEvent } = explanation.spans;
+  const { handler, kind, request, span } = call;
+  const [from, to] = parties.endsOf(call);
+  const end = request < 0 ? -1 : scene.columns.partner[request]!;
+  // The send of a publish can be that of its first delivery, which has its own row.
+  const delivery = kind === 'publish' && explanation.spanOfEvent[end] !== span ? -1 : end;
+  const isHandled = kind !== 'publish' && handler >= 0;
+  const arrival = isHandled ? (delivery >= 0 ? delivery : firstEvent[handler]!) : -1;
+  const start = kind === 'delivery' || request < 0 ? arrival : request;
+  const queued = kind === 'call' ? undefined : queueLabel(scene.columns, explanation, call, context.equalSpans(span, start));
+  const name = shortLabel(queued?.name ?? callName(context, call));
+  const remarks = [...(queued?.remarks ?? []), remark].filter(Boolean).join(', ');
+  const parts = [status === undefined ? name : `${name} → ${status}`, remarks].filter(Boolean);
+  const colour = runColour(context, call);
+  const line: Arrow = {
+    is: 'arrow',
+    from,
+    to,
+    at: start,
+    send: start,
+    events: recordedEvents(start, delivery, firstEvent[handler], kind === 'delivery' ? -1 : firstEvent[span], ...events),
+    paragraphs: [parts.join(' · '), ...(failure ? [failure] : [])],
+    isResponse: false,
+    fate: scene.columns.kind[delivery] === KIND.lose ? 'lost' : 'delivered',
+    colour,
+    signs: {
+      parts,
+      isQueued: kind !== 'call',
+      request: context.requestOf(span),
+      ordinal: call.ordinal,
+      runColour: runColour(context, { ...call, isContext: false }),
+      fold: isHandled ? context.foldIn(handler) : undefined,
+    },
+  };
+  const bars: BarStart[] = isHandled ? [{ party: to, until: rankOf(lastEvent[handler]!), look: 'handler', colour }] : [];
+  const arrives = arrival >= 0 && timeOf(arrival) !== undefined;
+  return { line, span, bars, rank: rankOf(start), us: timeOf(start), arrival: arrives ? rankOf(arrival) : undefined, arrivalUs: timeOf(arrival) };
+}
+
+/** A row that stands for several calls has their common name, and not the key or the path of the first. */
+function callName({ explanation: { spans }, hasVaryingName, scene }: LineContext, { request, span }: DrawnCall): string {
+  if (request < 0) return spanLabel(spans, span);
+  if (!hasVaryingName(request)) return labelOf(scene.columns, request);
+  const operation = operationName(spans, span);
+  return generalLabel(operation) ?? operation.name;
+}
+
+function replyLine(context: LineContext, call: DrawnCall, paragraphs: readonly string[]): PlacedLine {
+  const { explanation, rankOf, scene, timeOf } = context;
+  const { handler, response, span } = call;
+  const [to, from] = context.parties.endsOf(call);
+  const handlerEnd = explanation.spans.lastEvent[handler] ?? -1;
+  const send = response < 0 ? handlerEnd : response;
+  const arrival = response < 0 ? -1 : scene.columns.partner[response]!;
+  const isWaitedFor = !hasSpanFlag(context, span, 'abandoned');
+  const events = recordedEvents(send, arrival, handlerEnd, isWaitedFor ? explanation.spans.lastEvent[span] : -1);
+  const line: Arrow = { is: 'arrow', from, to, at: send, send, events, paragraphs, isResponse: true, fate: 'delivered', colour: runColour(context, call) };
+  return { line, span, rank: rankOf(send), us: timeOf(send), arrival: arrival < 0 ? undefined : rankOf(arrival), arrivalUs: timeOf(arrival) };
+}
+
+/** Returns a note at the end of a span. */
+export function endNote(
+  { explanation: { spans }, rankOf, timeOf }: LineContext,
+  span: number,
+  paragraphs: readonly string[],
+  lane = spans.lane[span]!,
+): PlacedLine {
+  const event = spans.lastEvent[span]!;
+  const line: Note = { is: 'note', lane, at: event, events: recordedEvents(event), paragraphs };
+  return { line, span, rank: rankOf(event), us: timeOf(event) };
+}
+
+function endEvents({ explanation, scene }: LineContext, { handler, kind, response, span }: DrawnCall): number[] {
+  const { lastEvent } = explanation.spans;
+  const own = kind === 'publish' && scene.columns.kind[lastEvent[span]!] === KIND.deliver ? -1 : lastEvent[span];
+  return recordedEvents(response, scene.columns.partner[response], own, kind === 'publish' ? -1 : lastEvent[handler]);
+}
+
+function statusOf({ explanation, scene }: LineContext, { response, span }: DrawnCall): string | undefined {
+  const status = response < 0 ? (span === explanation.root ? explanation.status : undefined) : labelOf(scene.columns, response);
+  return status === undefined || status === NO_STATUS ? undefined : shortLabel(status);
+}
+
+/** A call can fail after a successful response, and its status then does not show the failure. */
+function isErrorStatus(status: string | undefined): boolean {
+  return status !== undefined && !/^(?:[123]\d\d|OK)$/.test(status);
+}
+
+/** A row that stands for several rounds has no single duration. */
+export function isLong(context: LineContext, { kind, span }: Pick<DrawnCall, 'kind' | 'span'>): boolean {
+  const { root, spans, summary } = context.explanation;
+  if (kind !== 'call' || span === root || context.equalSpans(span, spans.firstEvent[span]!) !== undefined) return false;
+  return spans.end[span]! - spans.start[span]! >= Math.max(LONG_CALL.minUs, LONG_CALL.share * summary.us);
+}

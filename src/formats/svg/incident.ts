@@ -1,0 +1,21 @@
+/** The options that draw the sequence diagram of a span trace as the editor selects it. */
+import { runToEnd } from '../../base/job';
+import { isIncident } from '../../diagram/content/sequence/selection';
+import { incidentOfPart } from '../../diagram/content/sequence/spans/incident-part';
+import { explainedOf } from '../../trace/span-report/explained';
+import { focusOn } from '../../trace/span-report/focus';
+import { titleOf } from '../../trace/span-report/report';
+import { startFacts } from '../../trace/span-report/text';
+import type { Trace } from '../../trace/trace';
+import type { SvgOptions } from './options';
+
+/** Returns any other options unchanged. An incident is drawn as a whole, with the events of its notes and letters. */
+export function withIncident(trace: Trace, options: SvgOptions): SvgOptions {
+  const explanation = explainedOf(trace)?.explanation;
+  if (options.view !== 'sequence' || explanation === undefined || !isIncident(explanation, options)) return options;
+  const { focusSpan = explanation.root, letters = [], notes = [] } = options;
+  const incident = incidentOfPart(trace, trace.header, explanation, { ...options, notes: [...notes, ...letters] });
+  const title = options.title ?? titleOf(runToEnd(focusOn(explanation, focusSpan)));
+  const facts = [`Trace ${explanation.summary.trace}`, ...startFacts(explanation.summary)].join(' · ');
+  return { ...options, incident, title, subtitle: `${facts}.`, events: incident.events, folds: [], isExcerpt: false };
+}
