@@ -2,6 +2,7 @@
 import { runToEnd } from '../../base/job';
 import { isIncident } from '../../diagram/content/sequence/selection';
 import { incidentOfPart } from '../../diagram/content/sequence/spans/incident-part';
+import { sharedBatchText } from '../../trace/queues/batch-text';
 import { explainedOf } from '../../trace/span-report/explained';
 import { focusOn } from '../../trace/span-report/focus';
 import { titleOf } from '../../trace/span-report/report';
@@ -17,5 +18,5 @@ export function withIncident(trace: Trace, options: SvgOptions): SvgOptions {
   const incident = incidentOfPart(trace, trace.header, explanation, { ...options, notes: [...notes, ...letters] });
   const title = options.title ?? titleOf(runToEnd(focusOn(explanation, focusSpan)));
   const facts = [`Trace ${explanation.summary.trace}`, ...startFacts(explanation.summary)].join(' · ');
-  return { ...options, incident, title, subtitle: `${facts}.`, events: incident.events, folds: [], isExcerpt: false };
+  return { ...options, incident, title, subtitle: [`${facts}.`, sharedBatchText(explanation)].filter(Boolean).join(' '), events: incident.events, folds: [], isExcerpt: false };
 }
