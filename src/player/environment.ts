@@ -27,7 +27,13 @@ export interface LoadedRun {
   /** Whether a diagram of several requests gets a page too. By default none does, because it has other requests. */
   readonly includesDiagram?: ((diagram: AnnotatedDiagram) => boolean) | undefined;
   /** The view of a span trace that is on screen. By default, the shape of the trace decides. */
-  readonly spanView?: { readonly kind: PictureKind; readonly focusSpan?: number | undefined; readonly incidentChoice?: IncidentChoice | undefined } | undefined;
+  readonly spanView?:
+    | {
+        readonly kind: PictureKind;
+        readonly focusSpan?: number | undefined;
+        readonly incidentChoice?: IncidentChoice | undefined;
+      }
+    | undefined;
   /** The names of the lanes that the author has hidden in a recording. */
   readonly hiddenLanes?: readonly string[] | undefined;
   /** True for a bundled recording, which keeps all its values. */

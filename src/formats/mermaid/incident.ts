@@ -26,17 +26,23 @@ export function incidentSource(
 ): IncidentSource {
   const explanation = scene.explanation!;
   const part = { ...options, incident: incidentOfPart(scene.columns, scene.info.header, explanation, options) };
-  for (let maxLines: number | undefined; ; ) {
+  for (let maxLines: number | undefined; ;) {
     const content = incidentContent(scene, explanation, part, maxLines);
-    const remark = content.part && `Mermaid accepts ${grouped(MERMAID_MAX_CHARS)} characters, so this diagram has ${content.part}`;
+    const remark =
+      content.part && `Mermaid accepts ${grouped(MERMAID_MAX_CHARS)} characters, so this diagram has ${content.part}`;
     const shown = new Set(content.lines.flatMap(({ events }) => events));
-    const pinned = remark ? [{ event: -1, text: remark }, ...notes.filter(({ event }) => event < 0 || shown.has(event))] : notes;
+    const pinned = remark
+      ? [{ event: -1, text: remark }, ...notes.filter(({ event }) => event < 0 || shown.has(event))]
+      : notes;
     const printed = incidentStatements(content, titleOf(explanation), pinned);
     const source = fittedSource(printed, remark ? printed.statements.slice(0, 1) : [], undefined);
     if (source.length <= maxChars || maxLines === 1) {
       if (remark) options.onTruncated?.(remark);
       return { source, lines: printed.statements.filter(isLine).map(({ events }) => events) };
     }
-    maxLines = Math.max(1, Math.floor((0.9 * Math.min(maxLines ?? Infinity, content.lines.length) * maxChars) / source.length));
+    maxLines = Math.max(
+      1,
+      Math.floor((0.9 * Math.min(maxLines ?? Infinity, content.lines.length) * maxChars) / source.length),
+    );
   }
 }

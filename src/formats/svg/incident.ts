@@ -18,5 +18,13 @@ export function withIncident(trace: Trace, options: SvgOptions): SvgOptions {
   const incident = incidentOfPart(trace, trace.header, explanation, { ...options, notes: [...notes, ...letters] });
   const title = options.title ?? titleOf(runToEnd(focusOn(explanation, focusSpan)));
   const facts = [`Trace ${explanation.summary.trace}`, ...startFacts(explanation.summary)].join(' · ');
-  return { ...options, incident, title, subtitle: [`${facts}.`, sharedBatchText(explanation)].filter(Boolean).join(' '), events: incident.events, folds: [], isExcerpt: false };
+  return {
+    ...options,
+    incident,
+    title,
+    subtitle: [`${facts}.`, sharedBatchText(explanation)].filter(Boolean).join(' '),
+    events: incident.events,
+    folds: [],
+    isExcerpt: false,
+  };
 }

@@ -17,7 +17,11 @@ const MARGIN_PX = 12;
 const MAX_WIDTH_PX = 1_200;
 
 /** `phrase` is the part of the sentence that names the highlight of the picture. */
-export function layOutSentence(sentence: Sentence | NonNullable<SequenceDiagram['sentence']>, pagePx: number, phrase = ''): FigureBlock {
+export function layOutSentence(
+  sentence: Sentence | NonNullable<SequenceDiagram['sentence']>,
+  pagePx: number,
+  phrase = '',
+): FigureBlock {
   const widthPx = Math.min(pagePx, MAX_WIDTH_PX) - 2 * LEFT_PX;
   const lines = wrapText(sentence.text, (widthPx - 2 * PADDING_PX) / BOLD_WIDTH_FACTOR);
   const barPx = lines.length * LINE_PX + 2 * PADDING_PX;

@@ -47,7 +47,9 @@ export function* sequencePictures(
   const { story, layout } = progress.value;
   const { boxes, diagram, headsPx, heightPx, widthPx } = layout;
   const steps = told.flatMap(({ events, foldedEvents = [], caption }): TimelineStep | [] => {
-    const own = boxes.filter((_, row) => row !== diagram.result?.label && diagram.rows[row]!.events.some((event) => events.includes(event)));
+    const own = boxes.filter(
+      (_, row) => row !== diagram.result?.label && diagram.rows[row]!.events.some((event) => events.includes(event)),
+    );
     if (boxes.length === 0) return [];
     if (own.length === 0 && diagram.omission !== undefined) return [];
     // The end of a request has no row.
@@ -64,7 +66,12 @@ export function* sequencePictures(
   });
   // The page opens at the result, and states it.
   const result = boxes[diagram.result?.label ?? -1];
-  const opening = { ...overview, ...(diagram.sentence && { caption: diagram.sentence.text }), svg: '', focus: { y: result?.top ?? 0, height: result ? result.bottom - result.top : 1 } };
+  const opening = {
+    ...overview,
+    ...(diagram.sentence && { caption: diagram.sentence.text }),
+    svg: '',
+    focus: { y: result?.top ?? 0, height: result ? result.bottom - result.top : 1 },
+  };
   const layers = drawSequence(layout, { badges: badgesOf(story, diagram.rows, marks) });
   return {
     timeline: {

@@ -51,14 +51,20 @@ export function* timelinePage(
   const badges = noteBadges(notes.map(({ event }) => ({ event, text: '' })));
   const [title, facts, ...report] = reportLines(explanation);
   const { term, definition } = criticalPathLegend(explanation);
-  const isSequence = explanation.together !== undefined || (view === undefined ? opensAsSequence(explanation) : view.kind === 'sequence');
+  const isSequence =
+    explanation.together !== undefined ||
+    (view === undefined ? opensAsSequence(explanation) : view.kind === 'sequence');
   const legend = isSequence || explanation.path.length === 0 ? '' : term + definition;
   const noteHtml = ({ event, html }: Note): string =>
     `<div class="p-note" role="note">${badges.has(event) ? `<p>${noteNumberHtml(badges.get(event)!)}</p>` : ''}${html}</div>`;
   const numbered = notes.map((note) => ({ ...note, html: noteHtml(note) }));
   const overview = { heading: '', caption: facts! };
   const pictures = yield* isSequence
-    ? sequencePictures(trace, overview, numbered, { focusSpan: view?.focusSpan, incidentChoice: view?.incidentChoice, pagePx: PAGE_PX })
+    ? sequencePictures(trace, overview, numbered, {
+        focusSpan: view?.focusSpan,
+        incidentChoice: view?.incidentChoice,
+        pagePx: PAGE_PX,
+      })
     : requestPictures(trace, explanation, [overview, ...topicsOf(explanation)], badges, view?.kind);
   const { length: findings } = explanation.findings;
   return {
@@ -67,7 +73,9 @@ export function* timelinePage(
     omissions: [
       ...hiddenLanesOmission(trace),
       ...pictures.omissions,
-      !isSequence && findings > MAX_FINDING_STEPS ? `Only the first ${MAX_FINDING_STEPS} of ${findings} findings have a step.` : '',
+      !isSequence && findings > MAX_FINDING_STEPS
+        ? `Only the first ${MAX_FINDING_STEPS} of ${findings} findings have a step.`
+        : '',
     ].filter((each) => each !== ''),
     timeline: pictures.timeline,
     events: pictures.events,

@@ -73,7 +73,12 @@ export function reportMarkdown(explanation: SharedExplanation, places?: FindingP
 }
 
 export function reportBodyMarkdown(explanation: SharedExplanation, places?: FindingPlaces): string {
-  return bodyMarkdown(explanation, explanation.overlapLines?.map(({ sharedText }) => sharedText) ?? [], places, isAboutTime(explanation));
+  return bodyMarkdown(
+    explanation,
+    explanation.overlapLines?.map(({ sharedText }) => sharedText) ?? [],
+    places,
+    isAboutTime(explanation),
+  );
 }
 
 /** Returns the report with all recorded texts, for an assistant that has the owner's permission. */
@@ -89,14 +94,21 @@ function isAboutTime(explanation: Explanation): boolean {
 }
 
 function isTimeout(finding: Finding): boolean {
-  return finding.kind === 'late' || ('fault' in finding && (finding.fault === 'timeout' || finding.fault === 'pool-timeout'));
+  return (
+    finding.kind === 'late' || ('fault' in finding && (finding.fault === 'timeout' || finding.fault === 'pool-timeout'))
+  );
 }
 
 function headingMarkdown(explanation: Explanation): string {
   return `### ${escape(titleOf(explanation))}`;
 }
 
-function bodyMarkdown(explanation: Explanation, overlaps?: readonly string[], places?: FindingPlaces, hasTimes = true): string {
+function bodyMarkdown(
+  explanation: Explanation,
+  overlaps?: readonly string[],
+  places?: FindingPlaces,
+  hasTimes = true,
+): string {
   const sections = sectionsOf(explanation, overlaps, places, hasTimes);
   return [...factsOf(explanation).map(escape), ...sections.map(sectionMarkdown)].join('\n\n');
 }
@@ -162,7 +174,10 @@ function sectionsOf(
       ? []
       : [{ heading: 'Statement', items: [singleSpaced(statement)] }]),
     ...(overlaps.length === 0 ? [] : [{ heading: OVERLAPS_HEADING, items: overlaps }]),
-    ...(hasTimes ? timeSectionsOf(explanation) : []).map((section) => ({ heading: section.heading, items: timeItems(section) })),
+    ...(hasTimes ? timeSectionsOf(explanation) : []).map((section) => ({
+      heading: section.heading,
+      items: timeItems(section),
+    })),
   ];
   // A comparison that the user has chosen stays in any report.
   if (comparison === undefined || (!hasTimes && comparison.medianOf !== undefined)) return sections;

@@ -35,7 +35,12 @@ export function brokenArrowRules(trace: Trace): string[] {
   });
   if (trace.length > MAX_EVENTS) return incidents;
   const everything = sequenceDiagramOf(scene, {});
-  return [...incidents, ...[...brokenRules(trace, everything, false), ...missingMessages(trace, everything)].map((rule) => `everything: ${rule}`)];
+  return [
+    ...incidents,
+    ...[...brokenRules(trace, everything, false), ...missingMessages(trace, everything)].map(
+      (rule) => `everything: ${rule}`,
+    ),
+  ];
 }
 
 function drawnEnds({ rows }: SequenceDiagram): string {
@@ -94,12 +99,17 @@ function recordedEnds(trace: Trace, { heads, rows }: SequenceDiagram, arrow: Arr
 
 /** The diagram of all events may draw the send of a call at its arrival. It must not do that across a publish. */
 function keepsOrder({ t }: Trace, ends: readonly End[], isIncident: boolean): boolean {
-  const isCompared = (a: End, b: End): boolean => isIncident || (a.isSend === b.isSend && (a.isSend ? a.isQueued : a.isQueued || b.isQueued));
-  return ends.every((a) => ends.every((b) => a.row <= b.row || t[a.event]! + PRECISION_US >= t[b.event]! || !isCompared(a, b)));
+  const isCompared = (a: End, b: End): boolean =>
+    isIncident || (a.isSend === b.isSend && (a.isSend ? a.isQueued : a.isQueued || b.isQueued));
+  return ends.every((a) =>
+    ends.every((b) => a.row <= b.row || t[a.event]! + PRECISION_US >= t[b.event]! || !isCompared(a, b)),
+  );
 }
 
 function missingMessages(trace: Trace, { omission, rows }: SequenceDiagram): string[] {
   const drawn = new Set(rows.flatMap(({ events }) => events));
-  const deliveries = Array.from(trace.kind.subarray(0, trace.length).keys()).filter((event) => trace.kind[event] === KIND.deliver);
+  const deliveries = Array.from(trace.kind.subarray(0, trace.length).keys()).filter(
+    (event) => trace.kind[event] === KIND.deliver,
+  );
   return omission === undefined && deliveries.some((event) => !drawn.has(event)) ? ['a delivery has no row'] : [];
 }

@@ -12,5 +12,11 @@ export function runPicture(layout: SequenceLayout, previous: Picture | undefined
     ? previous.svg
     : (element('svg', { class: 'sequence', role: 'presentation' }) as SVGSVGElement);
   setAttributes(svg, { viewBox: `0 0 ${widthPx} ${heightPx}`, width: widthPx, height: heightPx });
-  return { svg, boxes, headsPx, layout, show: (step) => paintSvg(svg, drawSequence(layout, { ...step, opensFolds: true })) };
+  return {
+    svg,
+    boxes,
+    headsPx,
+    layout,
+    show: (step) => paintSvg(svg, drawSequence(layout, { ...step, opensFolds: true })),
+  };
 }

@@ -145,9 +145,7 @@ export interface SequenceContent {
   readonly spacers?: readonly (Arrow | Note)[];
   /** In the view: the events that an ending draws in gray. */
   readonly background?: ReadonlySet<number> | undefined;
-  readonly ring:
-    | { readonly lines: readonly (Arrow | Note)[]; readonly look: ResultLook }
-    | undefined;
+  readonly ring: { readonly lines: readonly (Arrow | Note)[]; readonly look: ResultLook } | undefined;
 }
 
 export function isLine(statement: Statement): statement is Arrow | Note {

@@ -35,7 +35,10 @@ export function drawRow(layout: SequenceLayout, k: number, emphasis: Emphasis, t
 function drawMarker(layout: SequenceLayout, k: number, emphasis: Emphasis): SvgNode {
   const { boxes, diagram } = layout;
   const className = `seq-marker ${emphasis === 'seq-lit' ? 'highlighted' : ''}`;
-  const marker = node('g', className, { 'data-line': diagram.rows[k]!.line }, [rect('seq-unframed', boxes[k]!), ...drawCallSigns(layout, k)]);
+  const marker = node('g', className, { 'data-line': diagram.rows[k]!.line }, [
+    rect('seq-unframed', boxes[k]!),
+    ...drawCallSigns(layout, k),
+  ]);
   return named(marker, rowName(diagram, k));
 }
 

@@ -48,7 +48,9 @@ export function withSideSigns(shape: Shape, minX: number, maxX: number, fonts: F
   const widthPx = sideSignsPx(row, fonts);
   const isLeft = isStraight ? row.to < row.from : body.right + widthPx > maxX && body.left - widthPx >= minX;
   const direction = isLeft ? -1 : 1;
-  let x = isStraight ? point.x + direction * BAR_CLEARANCE_PX : body[isLeft ? 'left' : 'right'] + direction * SIGN_GAP_PX;
+  let x = isStraight
+    ? point.x + direction * BAR_CLEARANCE_PX
+    : body[isLeft ? 'left' : 'right'] + direction * SIGN_GAP_PX;
   const top = centreY(body) - SIGN_HEIGHT_PX / 2;
   const sideSigns = texts.map(({ kind, text, widthPx: ownPx }): SideSign => {
     const left = isLeft ? x - ownPx : x;

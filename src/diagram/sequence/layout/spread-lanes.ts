@@ -71,7 +71,11 @@ function spreadBesideGutter(
   const gapsWith = (blocks: BlockWidths, tried: readonly number[]): number[] => {
     const fixedNeeds = [
       ...headNeeds(heads, fonts, gutterPx),
-      ...rows.flatMap((row) => [...signNeeds(row, fonts, blocks), ...blockNeeds(row, blocks), ...sideSignNeeds(row, count, fonts)]),
+      ...rows.flatMap((row) => [
+        ...signNeeds(row, fonts, blocks),
+        ...blockNeeds(row, blocks),
+        ...sideSignNeeds(row, count, fonts),
+      ]),
     ];
     const lengths = sum(gapsFor(fixedNeeds, count)) > viewPx ? tried.slice(-2, -1) : tried;
     const texts = rows.filter((row) => row.is === 'arrow' || row.edge === undefined || blocks.length === 0);
@@ -109,7 +113,11 @@ function headWidthPx({ hasIconAbove, name, subtitles }: Head, { bold, regular }:
 /** The first head can extend over the gutter. */
 function headNeeds(heads: readonly Head[], fonts: Fonts, gutterPx: number): Need[] {
   const halves = heads.map((head) => (headWidthPx(head, fonts) + HEAD_GAP_PX) / 2);
-  return [...halves, 0].map((half, lane) => ({ from: lane - 1, to: lane, px: lane === 0 ? Math.max(MIN_MARGIN_PX, half - gutterPx) : half + halves[lane - 1]! }));
+  return [...halves, 0].map((half, lane) => ({
+    from: lane - 1,
+    to: lane,
+    px: lane === 0 ? Math.max(MIN_MARGIN_PX, half - gutterPx) : half + halves[lane - 1]!,
+  }));
 }
 
 /** Only the edge of a block or the title of a wall can bring two of those signs side by side. */

@@ -78,7 +78,14 @@ export function parseSettings(json: string): RecordingSettings | undefined {
   try {
     const settings = JSON.parse(json) as RecordingSettings;
     const { laneOrder, hiddenLanes, quoted = [], part } = settings;
-    const lists = [laneOrder, hiddenLanes, quoted, part.files ?? [], part.subtree ?? [], settings.incidentChoice?.opened ?? []];
+    const lists = [
+      laneOrder,
+      hiddenLanes,
+      quoted,
+      part.files ?? [],
+      part.subtree ?? [],
+      settings.incidentChoice?.opened ?? [],
+    ];
     return lists.every(Array.isArray) ? settings : undefined;
   } catch {
     return undefined;

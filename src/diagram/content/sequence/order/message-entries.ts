@@ -19,7 +19,8 @@ export function messageEntry(frame: TextFrame, line: MessageLine, noted: Readonl
   const place = placeOfEvent(frame, message.event, isAtSend ? 'send' : 'arrival');
   if (message.fold !== undefined) return { statement: line, place, point: { role: 'gap', place, lane: NO_LANE } };
   // A publish keeps its place among all actions of its sender, as a note does.
-  if (message.isPublish === true) return { statement: line, place, point: { role: 'note', place, lane: message.sender.lane } };
+  if (message.isPublish === true)
+    return { statement: line, place, point: { role: 'note', place, lane: message.sender.lane } };
   if (message.end < 0 && isFutureHidden(frame.scene.seenBy)) return inFlightEntry(frame, line);
   return { statement: line, place, point: arrivalOf(frame, message, place, noted), send: sendOf(frame, message) };
 }

@@ -43,7 +43,11 @@ export function brokersOf(columns: Scene['columns'], explanation: Explanation): 
 }
 
 /** The lane of a broker is the number of its party after the lanes of the frame, until `withBrokerLanes` places it. */
-export function withBrokerLines(frame: TextFrame, explanation: Explanation, lines: readonly MessageLine[]): MessageLine[] {
+export function withBrokerLines(
+  frame: TextFrame,
+  explanation: Explanation,
+  lines: readonly MessageLine[],
+): MessageLine[] {
   const { axis, lanes, scene } = frame;
   const { deliveries, parties, publishes, replies } = brokersOf(scene.columns, explanation);
   if (publishes.size + deliveries.size === 0) return [...lines];
@@ -67,7 +71,8 @@ export function withBrokerLines(frame: TextFrame, explanation: Explanation, line
     const { message } = line;
     const request = message.send < 0 ? message.end : message.send;
     const [answered, call] = [replies.get(request), deliveries.get(request)];
-    if (answered !== undefined && line.is === 'arrow') return { ...line, from: brokerLane(parties.endsOf(answered)[1]) };
+    if (answered !== undefined && line.is === 'arrow')
+      return { ...line, from: brokerLane(parties.endsOf(answered)[1]) };
     if (call === undefined) return publishes.has(request) ? [] : line;
     if (message.event === message.send || message.receiver.lane === NO_LANE) return [];
     const delivery = { ...message, send: -1, sender: NO_PEER, isDelayed: false };

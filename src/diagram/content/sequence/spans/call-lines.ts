@@ -35,7 +35,9 @@ interface Outcome {
 export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   const { span } = call;
   if (call.kind === 'call' && hasSpanFlag(context, span, 'abandoned')) return abandonedLines(context, call);
-  const failed = [span, call.kind === 'publish' ? -1 : call.handler].find((each) => hasSpanFlag(context, each, 'failed'));
+  const failed = [span, call.kind === 'publish' ? -1 : call.handler].find((each) =>
+    hasSpanFlag(context, each, 'failed'),
+  );
   const hasInnerLines = call.kind !== 'publish' && context.hasInnerLines(call.handler);
   const [status, events] = [statusOf(context, call), endEvents(context, call)];
   if (failed === undefined) {
@@ -51,7 +53,9 @@ export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   }
   const paragraphs = [status, failure].filter((each) => each !== undefined);
   const hasReply = call.response >= 0 || (call.kind === 'call' && call.from < 0);
-  const end = hasReply ? replyLine(context, call, paragraphs) : endNote(context, call.handler, call.reason === undefined ? ['✕ handler fails'] : paragraphs);
+  const end = hasReply
+    ? replyLine(context, call, paragraphs)
+    : endNote(context, call.handler, call.reason === undefined ? ['✕ handler fails'] : paragraphs);
   return [requestLine(context, call, {}), { ...end, line: { ...end.line, ...look } }];
 }
 
@@ -62,12 +66,21 @@ function abandonedLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   const request = requestLine(context, call, {});
   const duration = spanDuration(context, span);
   const verb = hasSpanFlag(context, span, 'cancelled') ? 'cancelled' : 'no response';
-  const paragraphs = [duration === '' ? verb : `${verb} after ${duration}`, ...(reason === undefined ? [] : [failureText(reason)])];
+  const paragraphs = [
+    duration === '' ? verb : `${verb} after ${duration}`,
+    ...(reason === undefined ? [] : [failureText(reason)]),
+  ];
   const note = endNote(context, span, paragraphs, call.from);
   const wait: BarStart = { party: call.from, until: note.rank, look: 'waiting', colour: WARNING_COLOUR };
   const lines: PlacedLine[] = [
     // The work of a handler can outlast its span, which ends when the connection closes.
-    { ...request, bars: [...request.bars!.map((bar) => ({ ...bar, until: Math.max(bar.until, lastInnerRank(context, handler)) })), wait] },
+    {
+      ...request,
+      bars: [
+        ...request.bars!.map((bar) => ({ ...bar, until: Math.max(bar.until, lastInnerRank(context, handler)) })),
+        wait,
+      ],
+    },
     { ...note, line: { ...note.line, colour: WARNING_COLOUR, hasFailed: isUnrecovered(spans, span) } },
   ];
   if (response < 0) return lines;
@@ -77,7 +90,10 @@ function abandonedLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   const label = [statusOf(context, call) ?? NO_STATUS, fate].join(', ');
   const reply = replyLine(context, call, [label]);
   const isLost = lateUs > 0 || kind[partner[response]!] === KIND.lose;
-  return [...lines, { ...reply, arrival: undefined, line: { ...(reply.line as Arrow), fate: isLost ? 'lost' : 'unknown' } }];
+  return [
+    ...lines,
+    { ...reply, arrival: undefined, line: { ...(reply.line as Arrow), fate: isLost ? 'lost' : 'unknown' } },
+  ];
 }
 
 function lastInnerRank({ explanation, incident, rankOf }: LineContext, handler: number): number {
@@ -90,7 +106,11 @@ function lastInnerRank({ explanation, incident, rankOf }: LineContext, handler: 
   return rankOf(incident.calls.findLast(({ span }) => span !== handler && isInside(span))?.request ?? -1);
 }
 
-function requestLine(context: LineContext, call: DrawnCall, { events = [], failure, remark, status }: Outcome): PlacedLine {
+function requestLine(
+  context: LineContext,
+  call: DrawnCall,
+  { events = [], failure, remark, status }: Outcome,
+): PlacedLine {
   const { explanation, parties, rankOf, scene, timeOf } = context;
   const { firstEvent, lastEvent } = explanation.spans;
   const { handler, kind, request, span } = call;
@@ -101,7 +121,8 @@ function requestLine(context: LineContext, call: DrawnCall, { events = [], failu
   const isHandled = kind !== 'publish' && handler >= 0;
   const arrival = isHandled ? (delivery >= 0 ? delivery : firstEvent[handler]!) : -1;
   const start = kind === 'delivery' || request < 0 ? arrival : request;
-  const queued = kind === 'call' ? undefined : queueLabel(scene.columns, explanation, call, context.equalSpans(span, start));
+  const queued =
+    kind === 'call' ? undefined : queueLabel(scene.columns, explanation, call, context.equalSpans(span, start));
   const name = shortLabel(queued?.name ?? callName(context, call));
   const remarks = [...(queued?.remarks ?? []), remark].filter(Boolean).join(', ');
   const parts = [status === undefined ? name : `${name} → ${status}`, remarks].filter(Boolean);
@@ -112,7 +133,13 @@ function requestLine(context: LineContext, call: DrawnCall, { events = [], failu
     to,
     at: start,
     send: start,
-    events: recordedEvents(start, delivery, firstEvent[handler], kind === 'delivery' ? -1 : firstEvent[span], ...events),
+    events: recordedEvents(
+      start,
+      delivery,
+      firstEvent[handler],
+      kind === 'delivery' ? -1 : firstEvent[span],
+      ...events,
+    ),
     paragraphs: [parts.join(' · '), ...(failure ? [failure] : [])],
     isResponse: false,
     fate: scene.columns.kind[delivery] === KIND.lose ? 'lost' : 'delivered',
@@ -126,13 +153,26 @@ function requestLine(context: LineContext, call: DrawnCall, { events = [], failu
       fold: isHandled ? context.foldIn(handler) : undefined,
     },
   };
-  const bars: BarStart[] = isHandled ? [{ party: to, until: rankOf(lastEvent[handler]!), look: 'handler', colour }] : [];
+  const bars: BarStart[] = isHandled
+    ? [{ party: to, until: rankOf(lastEvent[handler]!), look: 'handler', colour }]
+    : [];
   const arrives = arrival >= 0 && timeOf(arrival) !== undefined;
-  return { line, span, bars, rank: rankOf(start), us: timeOf(start), arrival: arrives ? rankOf(arrival) : undefined, arrivalUs: timeOf(arrival) };
+  return {
+    line,
+    span,
+    bars,
+    rank: rankOf(start),
+    us: timeOf(start),
+    arrival: arrives ? rankOf(arrival) : undefined,
+    arrivalUs: timeOf(arrival),
+  };
 }
 
 /** A row that stands for several calls has their common name, and not the key or the path of the first. */
-function callName({ explanation: { spans }, hasVaryingName, scene }: LineContext, { request, span }: DrawnCall): string {
+function callName(
+  { explanation: { spans }, hasVaryingName, scene }: LineContext,
+  { request, span }: DrawnCall,
+): string {
   if (request < 0) return spanLabel(spans, span);
   if (!hasVaryingName(request)) return labelOf(scene.columns, request);
   const operation = operationName(spans, span);
@@ -148,8 +188,26 @@ function replyLine(context: LineContext, call: DrawnCall, paragraphs: readonly s
   const arrival = response < 0 ? -1 : scene.columns.partner[response]!;
   const isWaitedFor = !hasSpanFlag(context, span, 'abandoned');
   const events = recordedEvents(send, arrival, handlerEnd, isWaitedFor ? explanation.spans.lastEvent[span] : -1);
-  const line: Arrow = { is: 'arrow', from, to, at: send, send, events, paragraphs, isResponse: true, fate: 'delivered', colour: runColour(context, call) };
-  return { line, span, rank: rankOf(send), us: timeOf(send), arrival: arrival < 0 ? undefined : rankOf(arrival), arrivalUs: timeOf(arrival) };
+  const line: Arrow = {
+    is: 'arrow',
+    from,
+    to,
+    at: send,
+    send,
+    events,
+    paragraphs,
+    isResponse: true,
+    fate: 'delivered',
+    colour: runColour(context, call),
+  };
+  return {
+    line,
+    span,
+    rank: rankOf(send),
+    us: timeOf(send),
+    arrival: arrival < 0 ? undefined : rankOf(arrival),
+    arrivalUs: timeOf(arrival),
+  };
 }
 
 /** Returns a note at the end of a span. */
@@ -171,7 +229,8 @@ function endEvents({ explanation, scene }: LineContext, { handler, kind, respons
 }
 
 function statusOf({ explanation, scene }: LineContext, { response, span }: DrawnCall): string | undefined {
-  const status = response < 0 ? (span === explanation.root ? explanation.status : undefined) : labelOf(scene.columns, response);
+  const status =
+    response < 0 ? (span === explanation.root ? explanation.status : undefined) : labelOf(scene.columns, response);
   return status === undefined || status === NO_STATUS ? undefined : shortLabel(status);
 }
 

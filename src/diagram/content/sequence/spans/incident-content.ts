@@ -53,7 +53,10 @@ export function incidentContent(
     ...incident.calls.flatMap((call) => callLines(context, call)),
     ...missingHandlerLines(context),
   ];
-  const all = inLaneOrder(withRepeats(incident, [...own, ...eventLines(context, own)]), (party) => parties.at(party).name);
+  const all = inLaneOrder(
+    withRepeats(incident, [...own, ...eventLines(context, own)]),
+    (party) => parties.at(party).name,
+  );
   const { result } = incident;
   const first = Math.max(0, Math.min(all.length - maxLines, (result ? markedLine(all, result) : 0) - (maxLines >> 1)));
   const sorted = all.slice(first, first + maxLines);

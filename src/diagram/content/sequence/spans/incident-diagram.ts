@@ -46,7 +46,10 @@ export function incidentDiagram({ bars, lines, part, parties, result }: Incident
   };
 }
 
-function noteFields({ isResult, lane, sign }: Note, count: number): Pick<NoteRow, 'is' | 'look' | 'position' | 'bounds' | 'isEffect' | 'lists'> {
+function noteFields(
+  { isResult, lane, sign }: Note,
+  count: number,
+): Pick<NoteRow, 'is' | 'look' | 'position' | 'bounds' | 'isEffect' | 'lists'> {
   const common = { is: 'note', isEffect: false, lists: [] } as const;
   if (typeof lane !== 'number') return { ...common, look: 'wait', position: (count - 1) / 2, bounds: [-1, count] };
   // The label of the result may cover other lanes, so that it does not move them apart.

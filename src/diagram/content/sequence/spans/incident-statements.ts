@@ -24,12 +24,16 @@ export function incidentStatements(
     ...lines.flatMap((line, k) => [line, ...(following.get(k) ?? [])]),
     ...(result === undefined ? [] : [marginNote(SENTENCE_SIGNS[result.look] + result.sentence)]),
   ];
-  const ring = result === undefined || result.line < 0 ? undefined : { look: result.look, lines: lines.slice(result.line, result.line + 2) };
+  const ring =
+    result === undefined || result.line < 0
+      ? undefined
+      : { look: result.look, lines: lines.slice(result.line, result.line + 2) };
   return { title, heads: parties.map(({ name }) => [name]), statements, ring };
 }
 
 function inWords(line: Arrow | Note): Arrow | Note {
-  if (line.is === 'note' && line.isSend === true) return { ...line, sign: undefined, paragraphs: [line.horizontalText!] };
+  if (line.is === 'note' && line.isSend === true)
+    return { ...line, sign: undefined, paragraphs: [line.horizontalText!] };
   const { fold, ordinal, request } = line.signs ?? {};
   const [first, ...rest] = line.paragraphs;
   const remarks = [ordinal !== undefined && shortOrdinal(ordinal), fold?.text].filter(Boolean).join(', ');

@@ -63,7 +63,9 @@ export function createLineContext(
   const repeats = incident.folds.filter((fold) => fold.kind === 'repeat');
   const varying = new Set(repeats.filter(varies).flatMap(({ events }) => events));
   const repeated = new Set(repeats.flatMap(({ events }) => events));
-  const equal = new Map(repeats.flatMap(({ rounds }) => rounds[0]!.map((span, k) => [span, rounds.map((round) => round[k]!)])));
+  const equal = new Map(
+    repeats.flatMap(({ rounds }) => rounds[0]!.map((span, k) => [span, rounds.map((round) => round[k]!)])),
+  );
   return {
     scene,
     explanation,
@@ -78,13 +80,22 @@ export function createLineContext(
     hasVaryingName: (event) => varying.has(event),
     foldIn(span) {
       const fold = span < 0 ? undefined : folds.get(span);
-      return fold?.calls ? { id: fold.id, text: `+ ${groupedCountText(fold.calls, 'call')}`, name: `Show ${groupedCountText(fold.calls, 'more call')}` } : undefined;
+      return fold?.calls
+        ? {
+            id: fold.id,
+            text: `+ ${groupedCountText(fold.calls, 'call')}`,
+            name: `Show ${groupedCountText(fold.calls, 'more call')}`,
+          }
+        : undefined;
     },
   };
 }
 
 /** Returns the colour class of a request or an execution. Calls that are only context are gray. */
-export function runColour({ requestOf }: LineContext, call: Pick<DrawnCall, 'span' | 'execution'> & { isContext?: boolean }): string {
+export function runColour(
+  { requestOf }: LineContext,
+  call: Pick<DrawnCall, 'span' | 'execution'> & { isContext?: boolean },
+): string {
   const request = requestOf(call.span);
   if (request === undefined && call.isContext === true) return 'muted';
   return RUN_COLOURS[(request === undefined ? (call.execution ?? 0) : request - 1) % RUN_COLOURS.length]!;

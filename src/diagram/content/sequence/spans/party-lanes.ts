@@ -38,7 +38,11 @@ export function partyOrder(parties: Parties, statements: readonly Statement[]): 
 }
 
 /** The nodes that the reader has ordered exchange their places. */
-export function inReadersOrder(order: readonly number[], { nodeIndex }: Scene['columns'], ids: readonly string[] = []): number[] {
+export function inReadersOrder(
+  order: readonly number[],
+  { nodeIndex }: Scene['columns'],
+  ids: readonly string[] = [],
+): number[] {
   const present = new Set(order);
   const chosen = new Set(ids.map(nodeIndex).filter((node) => present.has(node)));
   const next = chosen.values();

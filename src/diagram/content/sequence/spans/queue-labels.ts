@@ -31,7 +31,12 @@ const indexes = new WeakMap<Explanation['messages'], QueueIndex>();
  * `call` is a publish or a delivery. Without a message in the model, it keeps the label of its event. `equal` is set if
  * its row stands for several rounds, and has their spans if they are known.
  */
-export function queueLabel(columns: Columns, explanation: Explanation, call: Call, equal?: readonly number[]): QueueLabel {
+export function queueLabel(
+  columns: Columns,
+  explanation: Explanation,
+  call: Call,
+  equal?: readonly number[],
+): QueueLabel {
   const { publishes, deliveries } = queueIndex(explanation);
   const published = call.kind === 'publish' ? publishes.get(call.span) : undefined;
   if (published !== undefined) return publishLabel(published, call.span);
@@ -47,22 +52,32 @@ export function missingHandlers({ messages }: Explanation): MissingHandler[] {
   const byFirstSpan = new Map<number, MissingHandler>();
   for (const { name, deliveries } of messages)
     for (const { span, orphans } of deliveries)
-      if (orphans !== undefined) byFirstSpan.set(span, { orphans, paragraphs: [`handler of ${name}`, '(its span is missing)'] });
+      if (orphans !== undefined)
+        byFirstSpan.set(span, { orphans, paragraphs: [`handler of ${name}`, '(its span is missing)'] });
   return [...byFirstSpan.values()];
 }
 
 function publishLabel(messages: readonly QueueMessage[], span: number): QueueLabel {
   const { broker, name, publishes } = messages[0]!;
   const isRepeated = publishes.some((each) => each.span === span && each.number > 1);
-  const remarks = [isRepeated && 'again, with the same ID', messages.length > 1 && `a batch of ${grouped(messages.length)}`];
+  const remarks = [
+    isRepeated && 'again, with the same ID',
+    messages.length > 1 && `a batch of ${grouped(messages.length)}`,
+  ];
   return { broker, name, remarks: remarks.filter((each) => each !== false) };
 }
 
-function deliveryRemarks({ deliveries }: QueueMessage, { batchSize, consumer, mayBeBroadcast, number }: Delivery, equal: readonly number[] | undefined): string[] {
-  const isRepeat = (each: Delivery): boolean => each.consumer === consumer && each.number > 1 && each.mayBeBroadcast !== true;
+function deliveryRemarks(
+  { deliveries }: QueueMessage,
+  { batchSize, consumer, mayBeBroadcast, number }: Delivery,
+  equal: readonly number[] | undefined,
+): string[] {
+  const isRepeat = (each: Delivery): boolean =>
+    each.consumer === consumer && each.number > 1 && each.mayBeBroadcast !== true;
   const isNumbered = mayBeBroadcast !== true && (number > 1 || deliveries.some(isRepeat));
   const last = deliveries.findLast((each) => each.consumer === consumer && each.span === equal?.at(-1))?.number;
-  const numbers = last === undefined ? `delivery ${grouped(number)}` : `deliveries ${grouped(number)} to ${grouped(last)}`;
+  const numbers =
+    last === undefined ? `delivery ${grouped(number)}` : `deliveries ${grouped(number)} to ${grouped(last)}`;
   return [
     isNumbered && numbers,
     batchSize !== 1 && (batchSize === 0 || equal !== undefined ? 'in a batch' : `in a batch of ${grouped(batchSize)}`),

@@ -9,7 +9,15 @@ import { KIND, kindOf, labelOf } from '../../../../trace/trace';
 import type { PlainObject } from '../../../../trace/trace';
 import type { Note } from '../statements';
 import { callLines, endNote, isLong } from './call-lines';
-import { failureColour, failureText, hasSpanFlag, recordedEvents, runColour, shortLabel, spanDuration } from './line-context';
+import {
+  failureColour,
+  failureText,
+  hasSpanFlag,
+  recordedEvents,
+  runColour,
+  shortLabel,
+  spanDuration,
+} from './line-context';
 import type { LineContext } from './line-context';
 import type { BarStart, PlacedLine } from './placed-lines';
 import { missingHandlers } from './queue-labels';
@@ -21,7 +29,17 @@ export function workLines(context: LineContext, { reason, span }: DrawnWork): Pl
   if (first < 0) return [];
   // A server span proves its request, although the client has recorded nothing.
   if (spans.role[span] === SPAN_ROLE.server && spans.parent[span]! < 0)
-    return callLines(context, { kind: 'call', span, handler: span, request: -1, response: -1, from: -1, to: lane, isContext: false, reason });
+    return callLines(context, {
+      kind: 'call',
+      span,
+      handler: span,
+      request: -1,
+      response: -1,
+      from: -1,
+      to: lane,
+      isContext: false,
+      reason,
+    });
   const name = shortLabel(spanLabel(spans, span));
   const hasFailed = hasSpanFlag(context, span, 'failed');
   const fold = context.foldIn(span);
@@ -29,14 +47,41 @@ export function workLines(context: LineContext, { reason, span }: DrawnWork): Pl
   const isHandler = context.hasInnerLines(span) || fold !== undefined;
   const outcome = hasFailed || reason !== undefined ? [failureText(reason)] : [];
   const failure = outcome.length > 0 && { colour: failureColour(context, span), hasFailed: isUnrecovered(spans, span) };
-  const summary = [[name, isLong(context, { kind: 'call', span }) && spanDuration(context, span)].filter(Boolean).join(' · '), ...outcome];
-  const line: Note = { is: 'note', lane, at: first, events: recordedEvents(first, last), paragraphs: summary, signs, ...failure };
+  const summary = [
+    [name, isLong(context, { kind: 'call', span }) && spanDuration(context, span)].filter(Boolean).join(' · '),
+    ...outcome,
+  ];
+  const line: Note = {
+    is: 'note',
+    lane,
+    at: first,
+    events: recordedEvents(first, last),
+    paragraphs: summary,
+    signs,
+    ...failure,
+  };
   if (!context.hasInnerLines(span) && failure) return [{ ...endNote(context, span, summary), line }];
-  const bar: BarStart = { party: lane, until: rankOf(last), look: 'handler', colour: runColour(context, { span, execution: context.executionIn(span) }) };
-  const start = { span, rank: rankOf(first), us: timeOf(first), bars: isHandler && entersLane(spans, span) ? [bar] : [] };
+  const bar: BarStart = {
+    party: lane,
+    until: rankOf(last),
+    look: 'handler',
+    colour: runColour(context, { span, execution: context.executionIn(span) }),
+  };
+  const start = {
+    span,
+    rank: rankOf(first),
+    us: timeOf(first),
+    bars: isHandler && entersLane(spans, span) ? [bar] : [],
+  };
   // The failure of an inner line explains that of the span around it.
   const isExplained = reason === undefined && context.incident.result?.span !== span;
-  if (!failure || isExplained) return [{ ...start, line: context.hasInnerLines(span) ? { ...line, paragraphs: [name], colour: undefined, hasFailed: false } : line }];
+  if (!failure || isExplained)
+    return [
+      {
+        ...start,
+        line: context.hasInnerLines(span) ? { ...line, paragraphs: [name], colour: undefined, hasFailed: false } : line,
+      },
+    ];
   const end = endNote(context, span, [name, ...outcome]);
   return [
     { ...start, line: { is: 'note', lane, at: first, events: [first], paragraphs: [name], signs } },
@@ -71,15 +116,27 @@ export function eventLines(context: LineContext, lines: readonly PlacedLine[]): 
   const { explanation, incident, rankOf, scene, timeOf } = context;
   const { columns, details } = scene;
   const events = new Set(lines.flatMap(({ line }) => line.events));
-  const drawnSpans = new Set([...incident.work.map(({ span }) => span), ...incident.calls.flatMap(({ span, handler }) => [span, handler])]);
+  const drawnSpans = new Set([
+    ...incident.work.map(({ span }) => span),
+    ...incident.calls.flatMap(({ span, handler }) => [span, handler]),
+  ]);
   return incident.events.flatMap((event): PlacedLine | [] => {
     const [kind, span] = [columns.kind[event]!, explanation.spanOfEvent[event] ?? -1];
     const isEdge = kind === KIND.begin || kind === KIND.end;
     if (events.has(event) || isMessageEvent(kind) || (isEdge && drawnSpans.has(span))) return [];
     if (isEdge) drawnSpans.add(span);
-    const text = isEdge && span >= 0 ? spanLabel(explanation.spans, span) : markText(kindOf(columns, event), labelOf(columns, event), details.get(event) as PlainObject | undefined);
+    const text =
+      isEdge && span >= 0
+        ? spanLabel(explanation.spans, span)
+        : markText(kindOf(columns, event), labelOf(columns, event), details.get(event) as PlainObject | undefined);
     const own = isEdge ? recordedEvents(event, columns.partner[event]) : [event];
-    const line: Note = { is: 'note', lane: columns.node[event]!, at: event, events: own, paragraphs: [shortLabel(text)] };
+    const line: Note = {
+      is: 'note',
+      lane: columns.node[event]!,
+      at: event,
+      events: own,
+      paragraphs: [shortLabel(text)],
+    };
     return { line, span, rank: rankOf(event), us: timeOf(event) };
   });
 }
