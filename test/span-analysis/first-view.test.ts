@@ -27,7 +27,7 @@ import { treeRowsOf } from '../../src/trace/span-report/tree-rows';
 import { rowOfSelection } from '../../src/trace/span-report/tree-targets';
 import { reasonPositions, splitName, treeLines } from '../../src/trace/span-report/tree-text';
 import { fixture, open } from '../formats/drawn';
-import { recorded, span } from './spans';
+import { span } from './spans';
 import type { SpanOptions } from './spans';
 import { scaled } from '../sampling';
 

@@ -7,7 +7,7 @@ import { isLine, touchesLane } from '../statements';
 import type { Arrow, Note, SequenceContent, Statement } from '../statements';
 import { brokersOf } from './broker-lines';
 import type { Party } from './parties';
-import { onLanes } from './party-lanes';
+import { onLanes, withDrawnParties } from './party-lanes';
 import { missingHandlers } from './queue-labels';
 
 export interface SpanContent extends SequenceContent {
@@ -26,7 +26,7 @@ export function withBrokerLanes(frame: TextFrame, explanation: Explanation, cont
   const used = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   // The lane of a broker replaces the one that the trace has inferred for its queue.
   const kept = nodes.filter((node) => used.has(node) || parties.at(node).icon !== 'queue');
-  const order = kept.length + used.size === 0 ? nodes : withBrokers(kept, arrows);
+  const order = kept.length + used.size === 0 ? nodes : withDrawnParties(parties, kept, arrows);
   const lanes = new Map(order.map((party, lane) => [party, lane]));
   const laneOf = (party: number): number => lanes.get(party) ?? 0;
   const placed = statements.map((statement) => onLanes(statement, laneOf));
@@ -38,20 +38,6 @@ export function withBrokerLanes(frame: TextFrame, explanation: Explanation, cont
     heads: order.map((party) => content.heads[nodes.indexOf(party)] ?? [parties.at(party).name]),
     parties: order.map(parties.at),
   };
-}
-
-/** A broker stands before the first of its consumers that follows a producer, or else at the end. */
-function withBrokers(nodes: readonly number[], arrows: readonly Arrow[]): number[] {
-  const order = [...nodes];
-  for (const broker of new Set(arrows.flatMap(({ from, to }) => [from, to]))) {
-    if (order.includes(broker)) continue;
-    const producers = new Set(arrows.flatMap(({ from, to }) => (to === broker ? from : [])));
-    const consumers = new Set(arrows.flatMap(({ from, to }) => (from === broker ? to : [])));
-    const firstProducer = order.findIndex((party) => producers.has(party));
-    const next = order.findIndex((party, lane) => lane > firstProducer && consumers.has(party));
-    order.splice(next < 0 ? order.length : next, 0, broker);
-  }
-  return order;
 }
 
 function withMissingHandlers(

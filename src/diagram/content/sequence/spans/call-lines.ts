@@ -1,6 +1,7 @@
 /** The lines of one call. Its reply shares the row of its request, unless it is a failure or comes too late. */
 import { formatDuration } from '../../../../base/wording/duration';
 import type { DrawnCall } from '../../../../trace/incident/incident';
+import { operationLabelAt } from '../../../../trace/span-report/event-span';
 import { isUnrecovered } from '../../../../trace/span-report/explanation';
 import { generalLabel, operationName, spanLabel } from '../../../../trace/span-report/operation';
 import { KIND, labelOf } from '../../../../trace/trace';
@@ -34,7 +35,9 @@ interface Outcome {
 
 export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   const { span } = call;
-  if (call.kind === 'call' && hasSpanFlag(context, span, 'abandoned')) return abandonedLines(context, call);
+  // A call that fails at once, such as a refused connection, is no wait.
+  const isWait = call.handler >= 0 || isLong(context, call);
+  if (call.kind === 'call' && isWait && hasSpanFlag(context, span, 'abandoned')) return abandonedLines(context, call);
   const failed = [span, call.kind === 'publish' ? -1 : call.handler].find((each) =>
     hasSpanFlag(context, each, 'failed'),
   );
@@ -174,7 +177,8 @@ function callName(
   { request, span }: DrawnCall,
 ): string {
   if (request < 0) return spanLabel(spans, span);
-  if (!hasVaryingName(request)) return labelOf(scene.columns, request);
+  if (!hasVaryingName(request))
+    return operationLabelAt(scene.columns, explanation, request) ?? labelOf(scene.columns, request);
   const operation = operationName(spans, span);
   return generalLabel(operation) ?? operation.name;
 }

@@ -15,7 +15,7 @@ import type { IncidentPart } from './incident-part';
 import { createLineContext, shortLabel } from './line-context';
 import type { LineContext } from './line-context';
 import type { Party } from './parties';
-import { inReadersOrder, onLanes, partyOrder } from './party-lanes';
+import { onLanes, partyOrder } from './party-lanes';
 import { inLaneOrder } from './placed-lines';
 import type { PlacedLine } from './placed-lines';
 import { withRepeats } from './repeat-lines';
@@ -63,7 +63,7 @@ export function incidentContent(
   const marked = result === undefined ? -1 : markedLine(sorted, result);
   const placed = marked < 0 ? sorted : sorted.toSpliced(marked + 1, 0, resultLabel(sorted[marked]!, result!));
   const lines = withTimes(placed, explanation.spans.start[explanation.root]!);
-  const order = inReadersOrder(partyOrder(parties, lines), scene.columns, laneOrder);
+  const order = partyOrder(scene.info, parties, lines, laneOrder);
   const lanes = new Map(order.map((party, lane) => [party, lane]));
   const laneOf = (party: number): number => lanes.get(party)!;
   const drawnParties = order.map(parties.at);
