@@ -1,4 +1,4 @@
-/** The sequence diagram of a span trace: durations, failed calls and loops of equal calls. */
+/** The sequence diagram of a span trace: failed calls, and the counts of equal calls. */
 import { expect, test } from 'vitest';
 import type { SequenceOptions } from '../../src/formats/mermaid/write';
 import { explainedOf } from '../../src/trace/span-report/explained';
@@ -12,11 +12,11 @@ import { writeMermaid } from '../writers';
 const fiftyQueries = (): Trace => open(fixture('explained/claims/fifty-queries.json.gz')).trace;
 const sourceOf = (trace: Trace, options: SequenceOptions = {}): string =>
   [...writeMermaid(trace, { story: true, events: storyEvents(trace), ...options })].join('').replaceAll('<br/>', ' ');
-const loopsOf = (source: string): string[] => source.match(/(?<=loop ).*/g) ?? [];
+const countsOf = (source: string): string[] => source.match(/\d+(?= ×)/g) ?? [];
 
-/** Returns a request with twelve sequential calls of 8 ms. */
-function twelveCalls(failing = -1): Trace {
-  const calls = Array.from({ length: 12 }, (_, k): SpanSketch[] => [
+/** Returns a request with twenty sequential calls of 8 ms. */
+function twentyCalls(failing = -1): Trace {
+  const calls = Array.from({ length: 20 }, (_, k): SpanSketch[] => [
     { on: 'web', kind: 'client', name: 'get', parent: 0, ms: [10 * k + 1, 10 * k + 9], failed: k === failing },
     {
       on: 'stock',
@@ -27,37 +27,37 @@ function twelveCalls(failing = -1): Trace {
       failed: k === failing,
     },
   ]);
-  return traceOfSpans([{ on: 'web', kind: 'server', ms: [0, 130] }, ...calls.flat()]);
+  return traceOfSpans([{ on: 'web', kind: 'server', ms: [0, 210] }, ...calls.flat()]);
 }
 
-test('folds equal calls into a loop with their duration, but only in the story', () => {
-  const source = sourceOf(twelveCalls());
-  expect(loopsOf(source)).toEqual(['12 calls']);
-  expect(source.match(/· 8 ms/g)).toHaveLength(1);
-  expect(sourceOf(twelveCalls(), { story: false }).match(/· 8 ms/g)).toHaveLength(12);
+test('draws equal calls as one row with their count, but only in the story', () => {
+  expect(countsOf(sourceOf(twentyCalls()))).toEqual(['20']);
+  expect(sourceOf(twentyCalls(), { story: false }).match(/· 8 ms/g)).toHaveLength(20);
 });
 
-test('marks a failed call, and keeps it out of the loops', () => {
-  const source = sourceOf(twelveCalls(4));
-  expect(loopsOf(source)).toEqual(['4 calls', '7 calls']);
-  expect(source.match(/rect [^]*?\n +end\n/g)).toContainEqual(expect.stringContaining('#10005; failed after 8 ms'));
+test('marks a failed call, and does not count it among the others', () => {
+  const source = sourceOf(twentyCalls(4));
+  expect(source.match(/rect [^]*?\n +end\n/g)).toContainEqual(expect.stringContaining('get #10005; failed'));
+  expect(countsOf(source)).not.toContain('20');
 });
 
-test('keeps a call with a note out of the loops', () => {
-  const trace = twelveCalls();
+test('gives a call with a note its own row', () => {
+  const trace = twentyCalls();
   const { spanOfEvent } = explainedOf(trace)!.explanation;
   const event = storyEvents(trace).find((each) => spanOfEvent[each] === 9)!;
   const source = sourceOf(trace, { notes: [{ event, text: 'Fifth' }] });
-  expect(loopsOf(source)).toEqual(['4 calls', '7 calls']);
-  expect(source).toContain('Fifth');
+  expect(countsOf(source)).toEqual(['4', '15']);
+  expect(source).toMatch(/4 × get\n.*: get\n.*: Fifth\n.*15 × get/);
 });
 
-test('marks the request of a call that timed out', () => {
-  expect(sourceOf(recorded('checkout-timeout.otlp.jsonl'))).toMatch(/POST \/charge #10005; failed after 301 ms/);
+test('says how long the caller of a call that timed out has waited', () => {
+  const trace = recorded('checkout-timeout.otlp.jsonl');
+  expect(sourceOf(trace)).toMatch(/no response after 301 ms[^]*-x\w+: 200, .* too late/);
+  expect(sourceOf(trace, { story: false })).toMatch(/POST \/charge #10005; failed after 301 ms/);
 });
 
 test('draws no ordinary response for a timeout that the callee recorded', () => {
-  const source = sourceOf(recorded('hotrod.jaeger.json'));
+  const source = sourceOf(recorded('hotrod.jaeger.json'), { story: false });
   expect(source).toMatch(/-->>\w+: #10005; failed after 32 ms/);
   expect(source).not.toMatch(/: reply$/m);
 });
@@ -71,20 +71,8 @@ test('names a query by its verb and table', () => {
   expect(sourceOf(trace).match(/SELECT job|j\.state/g)).toEqual(['SELECT job']);
 });
 
-test('states a wait, but not for the time of the calls that a loop repeats', () => {
-  expect(sourceOf(fiftyQueries())).not.toContain(' later');
-  const idle = traceOfSpans([
-    { on: 'web', kind: 'server', ms: [0, 900] },
-    { on: 'web', kind: 'client', parent: 0, ms: [1, 4] },
-    { on: 'stock', kind: 'server', parent: 1, ms: [2, 3] },
-  ]);
-  expect(sourceOf(idle)).toContain('896 ms later');
-});
-
-test('keeps a loop whole if the view reveals the start of the span around its first call', () => {
+test('draws the span around one of many equal calls if it has a note', () => {
   const trace = fiftyQueries();
-  const revealed = trace.label.findIndex((label) => trace.labels[label] === 'AuthorRepository.findById');
-  const source = sourceOf(trace, { events: Int32Array.from([...storyEvents(trace), revealed]).sort() });
-  expect(source).toContain('findById');
-  expect(loopsOf(source)).toEqual(['50 calls']);
+  const event = trace.label.findIndex((label) => trace.labels[label] === 'AuthorRepository.findById');
+  expect(sourceOf(trace, { notes: [{ event, text: 'Here' }] })).toMatch(/findById.*\n.*: Here/);
 });

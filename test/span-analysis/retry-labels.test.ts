@@ -85,8 +85,8 @@ it('counts a call once if Zipkin has it in fragments', () => {
 it('folds the notes of the calls in a loop', () => {
   const { trace } = read('knex-loop');
   const source = [...writeMermaid(trace, { story: true, events: storyEvents(trace) })].join('');
-  expect(source.match(/(?<=loop ).*/g)).toEqual(['30 calls']);
-  expect(source.replace(/loop [^]*?\n +end\n/, '')).not.toContain('charges');
+  const rows = source.replaceAll('<br/>', ' ').match(/^ *(?:n\d|Note over).*charges.*/gm);
+  expect(rows).toEqual([expect.stringContaining('30 × ')]);
 });
 
 it('quotes the notes of a copied report, with their authors', () => {

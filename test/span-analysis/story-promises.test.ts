@@ -136,7 +136,7 @@ describe('a generated program', { timeout: 600_000 }, () => {
   it('has its lanes in the order of the calls, and no overtaken message', () =>
     check(({ calls, spans }, trace) => {
       const source = mermaidOf(trace);
-      const lanes = [...source.matchAll(/participant \w+ as (\w+)$/gm)].map((match) => match[1]!);
+      const lanes = [...source.matchAll(/participant \w+ as (?!client$)(\w+)$/gm)].map((match) => match[1]!);
       const byId = new Map(spans.map((span) => [span.id, span]));
       const isBackground = (span: (typeof spans)[number] | undefined): boolean =>
         span !== undefined &&

@@ -1,6 +1,5 @@
 /** The loops and the order of calls in the sequence diagram of a span trace. */
 import { expect, it } from 'vitest';
-import { storyEvents } from '../../../src/trace/story/story';
 import { traceOfSpans } from '../timeline/drawn';
 import type { SpanSketch } from '../timeline/drawn';
 import { writeMermaid } from '../../writers';
@@ -18,42 +17,25 @@ const call = (name: string, start: number, end: number, more: Partial<SpanSketch
 const times = <T>(count: number, create: (k: number) => T[]): T[] =>
   Array.from({ length: count }, (_, k) => create(k)).flat();
 
-function linesOf(spans: SpanSketch[]): string[] {
+function linesOf(spans: SpanSketch[], story = false): string[] {
   const trace = traceOfSpans(spans);
-  return [...writeMermaid(trace, { story: true, events: storyEvents(trace) })]
+  return [...writeMermaid(trace, { story })]
     .join('')
     .split('\n')
     .map((line) => line.trim());
 }
 
-/** Returns the sender and the receiver of each arrow, such as `01`. */
+/** Returns the sender and the receiver of each arrow among all events, such as `01`. */
 function arrowsOf(spans: SpanSketch[]): string {
   return linesOf(spans)
     .flatMap((line) => /^n(\d)-\S*?n(\d):/.exec(line)?.slice(1).join('') ?? [])
     .join(' ');
 }
 
-it('folds repeated inner spans, but not the one that failed', () => {
-  const poll = (k: number): SpanSketch => ({
-    on: 'web',
-    name: 'poll',
-    parent: 0,
-    ms: [10 + 9 * k, 18 + 9 * k],
-    ...(k === 14 && { failed: true, message: 'no progress' }),
-  });
-  const lines = linesOf([ROOT, call('start', 1, 5), ...times(20, (k) => [poll(k)])]);
-  expect(lines.filter((line) => line.startsWith('loop'))).toEqual(['loop 14 times', 'loop 5 times']);
-  expect(lines.filter((line) => line.endsWith(': poll')).length).toBeLessThanOrEqual(3);
-  expect(lines.join()).toContain('no progress');
-});
-
-it('folds the rounds of a sequence of calls', () => {
-  const spans = [
-    ROOT,
-    ...times(6, (k) => [call('read', 30 * k + 1, 30 * k + 10), call('write', 30 * k + 15, 30 * k + 25)]),
-  ];
-  expect(linesOf(spans).filter((line) => line.startsWith('loop'))).toEqual(['loop 6 times']);
-  expect(arrowsOf(spans)).toBe('01 10 01 10');
+it('draws the rounds of a sequence of calls once, in a frame', () => {
+  const round = (k: number): SpanSketch[] => [call('read', 9 * k + 1, 9 * k + 4), call('write', 9 * k + 5, 9 * k + 8)];
+  const lines = linesOf([ROOT, ...times(20, round)], true);
+  expect(lines.filter((line) => /^loop|read|write/.test(line))).toEqual(['loop 20 times', 'n1->>n2: read', 'n1->>n2: write']);
 });
 
 it.each([

@@ -173,9 +173,10 @@ function requestLine(
 
 /** A row that stands for several calls has their common name, and not the key or the path of the first. */
 function callName(
-  { explanation: { spans }, hasVaryingName, scene }: LineContext,
+  { explanation, hasVaryingName, scene }: LineContext,
   { request, span }: DrawnCall,
 ): string {
+  const { spans } = explanation;
   if (request < 0) return spanLabel(spans, span);
   if (!hasVaryingName(request))
     return operationLabelAt(scene.columns, explanation, request) ?? labelOf(scene.columns, request);

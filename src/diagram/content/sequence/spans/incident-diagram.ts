@@ -5,7 +5,7 @@ import type { Arrow, Note } from '../statements';
 import { withDepartures } from '../view/linked-rows';
 import { branchesOfLines } from '../view/row-ranges';
 import type { IncidentContent } from './incident-content';
-import { partyHead } from './party-lanes';
+import { partyHeads } from './party-lanes';
 
 export function incidentDiagram({ bars, lines, part, parties, result }: IncidentContent): SequenceDiagram {
   const branches = branchesOfLines(lines);
@@ -31,7 +31,7 @@ export function incidentDiagram({ bars, lines, part, parties, result }: Incident
   });
   const ring = result === undefined || result.line < 0 ? undefined : result;
   return {
-    heads: parties.map((party) => partyHead(party, parties.length)),
+    heads: partyHeads(parties),
     hasPresentHeads: false,
     rows: withDepartures(rows, (k) => (lines[k] as Arrow).isSloped === true),
     whole: undefined,

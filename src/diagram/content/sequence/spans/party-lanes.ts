@@ -62,7 +62,11 @@ export function onLanes(statement: Statement, laneOf: (party: number) => number)
   return { ...statement, lane: laneOf(statement.lane) };
 }
 
-export function partyHead({ icon, name, node }: Party, laneCount: number): Head {
+export function partyHeads(parties: readonly Party[]): Head[] {
+  return parties.map((party) => partyHead(party, parties.length));
+}
+
+function partyHead({ icon, name, node }: Party, laneCount: number): Head {
   const words = serviceNameLines(plainName(name), laneCount);
   const withPortBelow = words.flatMap((line) => line.split(/(?<=.{8})(?=:\d+$)/));
   const lines = laneCount > MAX_WIDE_LANES && withPortBelow.length <= MAX_HEAD_LINES ? withPortBelow : words;

@@ -39,7 +39,7 @@ function overtakenArrows(lines: readonly PlacedLine[]): Set<PlacedLine> {
   const points = lines.flatMap((placed) => {
     const { arrival, line, rank } = placed;
     const start = { placed, rank, party: line.is === 'arrow' ? line.from : line.lane };
-    const hasArrival = line.is === 'arrow' && line.from !== line.to && arrival !== undefined && arrival > rank;
+    const hasArrival = line.is === 'arrow' && arrival !== undefined && arrival > rank;
     return hasArrival ? [start, { placed, rank: arrival, party: line.to }] : [start];
   });
   const overtaken = new Set<PlacedLine>();
@@ -55,17 +55,20 @@ function overtakenArrows(lines: readonly PlacedLine[]): Set<PlacedLine> {
 function slopeOf(placed: PlacedLine, nameOf: (party: number) => string): PlacedLine[] {
   const arrow = placed.line as Arrow;
   const { bars = [], rank, span, us } = placed;
+  const horizontalText = `sends ${arrow.paragraphs[0]} to ${nameOf(arrow.to)}`;
+  // An arc cannot slope, so the send of a call to the same lane is a note.
+  const isArc = arrow.from === arrow.to;
   const departure: Note = {
     is: 'note',
     isSend: true,
     lane: arrow.from,
     at: arrow.at,
     events: [arrow.send!],
-    paragraphs: [],
-    horizontalText: `sends ${arrow.paragraphs[0]} to ${nameOf(arrow.to)}`,
-    sign: { is: 'departure', event: arrow.send! },
+    paragraphs: isArc ? [horizontalText] : [],
+    horizontalText,
+    sign: isArc ? undefined : { is: 'departure', event: arrow.send! },
   };
-  const line = { ...arrow, isSloped: true, horizontalText: arrow.paragraphs.join(' ') };
+  const line = { ...arrow, isSloped: !isArc, horizontalText: arrow.paragraphs.join(' ') };
   return [
     { line: departure, rank, span, us, bars: bars.filter(({ party }) => party !== arrow.to) },
     { line, rank: placed.arrival!, span, us: placed.arrivalUs, bars: bars.filter(({ party }) => party === arrow.to) },
