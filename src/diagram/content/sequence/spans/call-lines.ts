@@ -172,10 +172,7 @@ function requestLine(
 }
 
 /** A row that stands for several calls has their common name, and not the key or the path of the first. */
-function callName(
-  { explanation, hasVaryingName, scene }: LineContext,
-  { request, span }: DrawnCall,
-): string {
+function callName({ explanation, hasVaryingName, scene }: LineContext, { request, span }: DrawnCall): string {
   const { spans } = explanation;
   if (request < 0) return spanLabel(spans, span);
   if (!hasVaryingName(request))
