@@ -47,7 +47,7 @@ test('gives a call with a note its own row', () => {
   const event = storyEvents(trace).find((each) => spanOfEvent[each] === 9)!;
   const source = sourceOf(trace, { notes: [{ event, text: 'Fifth' }] });
   expect(countsOf(source)).toEqual(['4', '15']);
-  expect(source).toMatch(/4 × get\n.*: get\n.*: Fifth\n.*15 × get/);
+  expect(source).toMatch(/4 × get\n[^]*: get\n.*: Fifth\n.*15 × get/);
 });
 
 test('says how long the caller of a call that timed out has waited', () => {

@@ -85,7 +85,7 @@ it('counts a call once if Zipkin has it in fragments', () => {
 it('folds the notes of the calls in a loop', () => {
   const { trace } = read('knex-loop');
   const source = [...writeMermaid(trace, { story: true, events: storyEvents(trace) })].join('');
-  const rows = source.replaceAll('<br/>', ' ').match(/^ *(?:n\d|Note over).*charges.*/gm);
+  const rows = source.replaceAll('<br/>', ' ').match(/^ *(?:n\d|Note over n\d:).*charges.*/gm);
   expect(rows).toEqual([expect.stringContaining('30 × ')]);
 });
 

@@ -35,7 +35,7 @@ function arrowsOf(spans: SpanSketch[]): string {
 it('draws the rounds of a sequence of calls once, in a frame', () => {
   const round = (k: number): SpanSketch[] => [call('read', 9 * k + 1, 9 * k + 4), call('write', 9 * k + 5, 9 * k + 8)];
   const lines = linesOf([ROOT, ...times(20, round)], true);
-  expect(lines.filter((line) => /^loop|read|write/.test(line))).toEqual([
+  expect(lines.filter((line) => /^loop|: (?:read|write)/.test(line))).toEqual([
     'loop 20 times',
     'n1->>n2: read',
     'n1->>n2: write',
