@@ -124,7 +124,9 @@ export function problemKeyOf(finding: Finding, explanation: Explanation): string
     return JSON.stringify(['error', service, error.type, errorPattern(error), call]);
   }
   const isRecovered = finding.kind === 'retry' ? finding.ok : finding.isRecovered === true;
-  return JSON.stringify([kind, kindText(finding, error), service, name, isRecovered, error?.type, error?.status]);
+  // One handler may have messages with different names.
+  const operation = finding.queued === undefined ? name : [name, finding.queued.name];
+  return JSON.stringify([kind, kindText(finding, error), service, operation, isRecovered, error?.type, error?.status]);
 }
 
 /** Returns the span of the route or the job in which a span runs. */

@@ -18,6 +18,7 @@ export function numberDeliveries(
   receipts: readonly Receipt[],
   missing: readonly MissingHandler[],
 ): Delivery[] {
+  if (receipts.length < 2 && missing.length === 0) return numbered(graph, receipts, 0);
   const byStart = (a: Receipt | Delivery, b: Receipt | Delivery): number => graph.start[a.span]! - graph.start[b.span]!;
   const byHandler = new Map<string, Receipt[]>();
   for (const receipt of withoutSecondRecords(graph, receipts, missing))
@@ -36,7 +37,6 @@ function withoutSecondRecords(
   receipts: readonly Receipt[],
   missing: readonly Receipt[],
 ): readonly Receipt[] {
-  if (receipts.length + missing.length < 2) return receipts;
   const handling = new Set([...receipts, ...missing].flatMap(({ span, isPoll }) => (isPoll ? [] : service[span]!)));
   const bySpan = new Map<number, Receipt>();
   for (const each of receipts) if (!each.isPoll || !handling.has(service[each.span]!)) bySpan.set(each.span, each);

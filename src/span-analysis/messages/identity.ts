@@ -38,25 +38,28 @@ export function* groupByMessage(
     // Each publish has its own offset, so equal ones are placeholders.
     if (!facts.isOffset) sets.join(publish, scopedId(facts));
   }
-  const keyed = receipts.map((recorded, n) => {
+  const keyed: { receipt: Receipt; key: Member }[] = [];
+  for (const [n, recorded] of receipts.entries()) {
+    if (n % SLICE === 0) yield;
     const { facts } = recorded;
     const [named, other] = (facts?.id !== undefined && recorded.publish < 0 && byId.get(lookupKey(facts))) || [];
     const receipt = named === undefined || other !== undefined ? recorded : { ...recorded, publish: named };
     const id = facts?.id === undefined ? undefined : scopedId(facts);
     const key = id ?? (isSingle(receipt.publish) ? receipt.publish : `receipt ${n}`);
     if (isSingle(receipt.publish)) sets.join(key, receipt.publish);
-    return { receipt, key };
-  });
-  yield;
+    keyed.push({ receipt, key });
+  }
   const messages = new Map<Member, MessageSpans>();
   const messageAt = (member: Member): MessageSpans => {
     const key = sets.find(member);
     if (!messages.has(key)) messages.set(key, { publishes: new Set(), receipts: [] });
     return messages.get(key)!;
   };
-  for (const { receipt, key } of keyed) {
-    messageAt(key).receipts.push(receipt);
-    if (receipt.publish >= 0) messageAt(key).publishes.add(receipt.publish);
+  for (const [n, { receipt, key }] of keyed.entries()) {
+    if (n % SLICE === 0) yield;
+    const message = messageAt(key);
+    message.receipts.push(receipt);
+    if (receipt.publish >= 0) message.publishes.add(receipt.publish);
   }
   const received = new Set(keyed.map(({ receipt }) => receipt.publish));
   for (const publish of publishes.spans) if (!received.has(publish)) messageAt(publish).publishes.add(publish);
