@@ -10,8 +10,7 @@ import { factsOf } from '../../spans/facts/read-facts';
 import type { Log, Span } from '../../spans/span';
 import { hasFailed } from '../../spans/span-error';
 import type { TraceSummary } from '../../trace/span-report/explanation';
-import { hasErrorRecord } from '../failures/recorded-errors';
-import { hasSucceededAlone } from '../graph/span-graph';
+import { troubleOf, troublePattern } from './batch-trouble';
 
 /** Takes the records of each trace that is shown with a request, beginning with its own. */
 export type RequestSummarizer = (traces: readonly Records[]) => Generator<void, TraceSummary>;
@@ -22,12 +21,12 @@ type Summarize = (spans: readonly Span[], options: { readonly logs: readonly Log
 interface Consumer {
   readonly key: string;
   readonly linking: readonly Span[];
-  readonly hasTrouble: boolean;
+  readonly trouble: Records | undefined;
   readonly mayNameRequests: boolean;
 }
 
 /** The fields of a summary that a batch can change. */
-type BatchResult = Pick<TraceSummary, 'status' | 'late' | 'problem' | 'hasRecordedError'>;
+type BatchResult = Pick<TraceSummary, 'status' | 'late' | 'problem' | 'hasRecordedError' | 'isInFailedBatch'>;
 
 /** The records must not change while the returned function is in use. */
 export function createRequestSummarizer(summarize: Summarize): RequestSummarizer {
@@ -36,14 +35,14 @@ export function createRequestSummarizer(summarize: Summarize): RequestSummarizer
   const results = new Map<string, BatchResult | undefined>();
 
   function consumerOf(records: Records): Consumer {
-    const { spans, logs } = records;
+    const { spans } = records;
     let consumer = consumers.get(records);
     if (consumer === undefined) {
       // The outlines of a very large batch may differ between its requests.
       const key = `${spans[0]!.trace} ${spans.length} ${spans[0]!.id} ${spans.at(-1)!.id}`;
       const linking = spans.filter(({ links }) => links.length > 0);
-      const hasTrouble = !spans.every(hasSucceededAlone) || hasErrorRecord(spans, logs);
-      consumers.set(records, (consumer = { key, linking, hasTrouble, mayNameRequests: mayNameRequests(records) }));
+      const trouble = troubleOf(records);
+      consumers.set(records, (consumer = { key, linking, trouble, mayNameRequests: mayNameRequests(records) }));
     }
     return consumer;
   }
@@ -64,18 +63,18 @@ export function createRequestSummarizer(summarize: Summarize): RequestSummarizer
     const ownTraces = traces.filter((trace) => !shared.has(trace));
     const batches = [...shared.values()];
     const services = batches.flatMap((batch) => [...new Set(batch.linking.map(({ process }) => process.service))]);
-    const isEventful = batches.some(({ hasTrouble }) => hasTrouble) || new Set(services).size < services.length;
+    const isRedelivered = new Set(services).size < services.length;
+    const troubles = batches.flatMap(({ trouble }) => trouble ?? []);
+    const isNamed = batches.some((batch) => batch.mayNameRequests);
     const isAlsoAlone = ownTraces.some(({ spans }) =>
       spans.some(({ kind, process }) => kind === 'consumer' && services.includes(process.service)),
     );
-    if (isAlsoAlone || (isEventful && batches.some((batch) => batch.mayNameRequests)))
-      return yield* summarizeWithBatches(traces);
-    const own = {
-      ...(yield* summarizeAll(ownTraces)),
-      spans: traces.reduce((sum, { spans }) => sum + spans.length, 0),
-    };
-    if (!isHealthy(own)) return isEventful ? yield* summarizeWithBatches(traces) : own;
-    const key = deliveryPattern(batches, traces, ownTraces);
+    if (isAlsoAlone || (isRedelivered && isNamed)) return yield* summarizeWithBatches(traces);
+    const pattern = isNamed && troubles.length > 0 ? troublePattern(joined(ownTraces), joined(troubles)) : '';
+    if (pattern === undefined) return yield* summarizeWithBatches(traces);
+    const own = Object.assign(yield* summarizeAll(ownTraces), { spans: spanCountOf(traces) });
+    if (!isHealthy(own)) return isRedelivered || troubles.length > 0 ? yield* summarizeWithBatches(traces) : own;
+    const key = deliveryPattern(batches, traces, ownTraces) + pattern;
     const known = results.get(key);
     if (known !== undefined) return Object.assign(own, known);
     const summary = yield* summarizeWithBatches(traces);
@@ -115,10 +114,10 @@ function deliveryPattern(batches: readonly Consumer[], traces: readonly Records[
 
 /** Returns undefined if the batches have changed the summary in a way that holds only for this request. */
 function batchResultOf(summary: TraceSummary, own: TraceSummary): BatchResult | undefined {
-  const { status, late, problem, hasRecordedError, us } = summary;
+  const { status, late, problem, hasRecordedError, isInFailedBatch, us } = summary;
   if (us !== own.us || summary.analysisError !== undefined) return undefined;
   if (problem !== undefined && problem.shared?.isOwn !== false) return undefined;
-  return { status, late, ...(problem && { problem }), ...(hasRecordedError && { hasRecordedError }) };
+  return { status, late, ...(problem && { problem }), ...(hasRecordedError && { hasRecordedError }), ...(isInFailedBatch && { isInFailedBatch }) };
 }
 
 function isHealthy({ status, problem, clientError, hasRecordedError }: TraceSummary): boolean {
@@ -138,6 +137,10 @@ function withoutForeignWork(spans: readonly Span[], logs: readonly Log[]): reado
 function joined(traces: readonly Records[]): Records {
   if (traces.length === 1) return traces[0]!;
   return { spans: traces.flatMap(({ spans }) => spans), logs: traces.flatMap(({ logs }) => logs) };
+}
+
+function spanCountOf(traces: readonly Records[]): number {
+  return traces.reduce((sum, { spans }) => sum + spans.length, 0);
 }
 
 function idOfTrace({ spans }: Records): string {
