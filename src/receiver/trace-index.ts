@@ -18,6 +18,7 @@ import type { LinkedTraces } from '../spans/linked-traces';
 import { createPeerNames } from '../spans/peer-names';
 import type { Log, Origin, Span } from '../spans/span';
 import { groupTraces, rootOf } from '../spans/trace-groups';
+import type { TraceProblem } from '../trace/span-report/explanation';
 import { droppedLabel } from './dropped';
 import { createEvidenceCollector } from './fix-evidence';
 import type { EvidenceCollector } from './fix-evidence';
@@ -25,6 +26,7 @@ import { createHistory } from './history';
 import type { History } from './history';
 import { createHousekeepingTest } from './housekeeping';
 import { failedOperationOf } from './operation-runs';
+import type { FailedOperation } from './operation-runs';
 import type { Pauses } from './pauses';
 import type { FixEvidence, ListQuery, ReceivedTrace, Route, TraceChoices } from './receiving';
 import { isHealthCheck } from './routes';
@@ -90,6 +92,8 @@ interface CleanedTrace extends Records {
 const MAX_CHOICES = 190;
 /** The route of a trace is unknown until its root span arrives. By default, each SDK exports every 5 s. */
 const ROOT_WAIT_MS = 10_000;
+
+const failedOperations = new WeakMap<TraceProblem, FailedOperation | undefined>();
 
 export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pauses): TraceIndex {
   /** An entry is valid while the sum of its members' revisions is unchanged. */
@@ -161,9 +165,7 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
     const logs = members.flatMap((member) => member.logs);
     const summary = yield* summarizeRequest(records);
     const startMs = start === undefined ? undefined : Number(origin.ns / 1000n) / 1000 + start / 1e6;
-    const { originId, category } = summary.problem ?? {};
-    const failedOperation =
-      originId === undefined ? undefined : failedOperationOf(spans, originId, category === 'error');
+    const failedOperation = summary.problem && operationOfProblem(summary.problem, spans);
     evidence.noteProcesses(spans);
     let search: string | undefined;
     const entry = {
@@ -277,6 +279,14 @@ export function createTraceIndex(buffer: TraceBuffer, origin: Origin, pauses: Pa
       };
     },
   };
+}
+
+/** The requests of a batch have one object for its problem, so its spans are searched once. */
+function operationOfProblem(problem: TraceProblem, spans: readonly Span[]): FailedOperation | undefined {
+  const { originId, category } = problem;
+  if (originId !== undefined && !failedOperations.has(problem))
+    failedOperations.set(problem, failedOperationOf(spans, originId, category === 'error'));
+  return failedOperations.get(problem);
 }
 
 /** A program that polls a table or a queue can record many traces of one span each second. */

@@ -6,6 +6,7 @@ import { createRequestSummarizer } from '../../src/span-analysis/batches/request
 import { createTraceSplitter } from '../../src/span-analysis/batches/trace-splitter';
 import { groupByProblem } from '../../src/span-analysis/lists/problem-groups';
 import { searchTextOf } from '../../src/span-analysis/lists/trace-search';
+import { overlapsOf } from '../../src/span-analysis/overlaps/overlaps';
 import { listTraces, summarizeTrace } from '../../src/span-analysis/trace-list';
 import type { ListedTrace } from '../../src/span-analysis/trace-list';
 import type { Log, Span } from '../../src/spans/span';
@@ -136,6 +137,14 @@ it('opens the request whose message also fails alone', () => {
   const alone = [1, 2, 3].map((order) => ({ orders: [order], bad: order === 2 ? [2] : [] }));
   const traces = listed(recording([{ orders: [1, 2, 3], bad: [2] }, ...alone], 'none'));
   expect(groupByProblem(traces.map(({ summary }) => summary))).toMatchObject([{ count: 1, worst: { trace: 'r2' } }]);
+});
+
+it('takes no statement of its own batch for that of a request at the same time', () => {
+  const traces = listed(recording([{ orders: [1, 2, 3], bad: [2] }], 'attribute'));
+  for (const { spans } of traces) {
+    const statement = spans.findIndex(({ id }) => id === 'q2');
+    expect(runToEnd(overlapsOf(spans, statement, traces))?.requests).toEqual([]);
+  }
 });
 
 it('lists the failure for a request that the recording lacks', () => {

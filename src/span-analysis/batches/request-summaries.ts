@@ -117,7 +117,13 @@ function batchResultOf(summary: TraceSummary, own: TraceSummary): BatchResult | 
   const { status, late, problem, hasRecordedError, isInFailedBatch, us } = summary;
   if (us !== own.us || summary.analysisError !== undefined) return undefined;
   if (problem !== undefined && problem.shared?.isOwn !== false) return undefined;
-  return { status, late, ...(problem && { problem }), ...(hasRecordedError && { hasRecordedError }), ...(isInFailedBatch && { isInFailedBatch }) };
+  return {
+    status,
+    late,
+    ...(problem && { problem }),
+    ...(hasRecordedError && { hasRecordedError }),
+    ...(isInFailedBatch && { isInFailedBatch }),
+  };
 }
 
 function isHealthy({ status, problem, clientError, hasRecordedError }: TraceSummary): boolean {

@@ -72,10 +72,14 @@ export function overlapMargin(a: Period, b: Period): number {
   return Math.min(a.to - b.from, b.to - a.from);
 }
 
-/** Returns the first match of each request. */
+/** Returns the first match of each request. A batch counts for only one of its requests. */
 export function onePerRequest(matches: readonly Match[]): Match[] {
-  const seen = new Set<ListedTrace>();
-  return matches.filter(({ trace }) => seen.size < seen.add(trace).size);
+  const seen = new Set<ListedTrace | Span>();
+  return matches.filter(({ trace, session: { handler } }) => {
+    if (seen.has(trace) || seen.has(handler)) return false;
+    seen.add(trace).add(handler);
+    return true;
+  });
 }
 
 export function requestOf(match: Match, selected: Call): OverlappingRequest {

@@ -83,7 +83,8 @@ export function createSelector(
       traces: traces.filter(({ summary }) => summary.analysisError === undefined),
       unanalyzed: traces.filter(({ summary }) => summary.analysisError !== undefined),
       isOwn: ({ summary }) => ownIds.has(summary.trace),
-      sessionsOf: read,
+      // The other requests of a batch are shown with the same spans.
+      sessionsOf: (other) => read(other).filter(({ handler }) => !ownIds.has(handler.trace)),
     };
   };
 }

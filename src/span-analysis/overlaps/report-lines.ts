@@ -74,10 +74,12 @@ function withGap(line: Line | undefined, gap: string | undefined): Line | undefi
 }
 
 /** Returns the failed calls, slow writes and pool waits: the longest with each statement, and then their repeats. */
-function examinedCalls(spans: readonly Span[], { findings, summary, focus }: Explanation): number[] {
+function examinedCalls(spans: readonly Span[], { findings, summary, focus, foreignSpans }: Explanation): number[] {
+  const foreign = new Set(foreignSpans);
   const poolWaits = new Set(findings.flatMap((finding) => (findingKind(finding).waitsForPool ? finding.spans : [])));
   const minNs = Math.max(MIN_SLOW_NS, (focus?.whole.summary ?? summary).us * 1000 * MIN_SLOW_SHARE);
   const isExamined = (span: Span, n: number): boolean => {
+    if (foreign.has(n)) return false;
     if (poolWaits.has(n)) return true;
     if (isFailedCall(span)) return isConnectionWait(span) || kindsOf(span).length > 0;
     return durationOf(span) >= minNs && isWaitingWrite(span);
