@@ -46,8 +46,8 @@ export function createPeerNames(): PeerNames {
     if (!databases.has(peer)) setWithinLimit(databases, peer, new Map());
     const servers = databases.get(peer)!;
     const known = servers.get(serverKey(address));
-    // Of several spellings of an address, the order of the spans must not choose one.
-    if (known === undefined ? servers.size > MAX_INSTANCES : known <= address) return;
+    // Of several spellings of an address, the order of the spans must not choose one. That with a port sorts last.
+    if (known === undefined ? servers.size > MAX_INSTANCES : known >= address) return;
     servers.set(serverKey(address), address);
     if (servers.size > 1) revision++;
   }

@@ -34,9 +34,10 @@ export function createPeers(context: Pick<LinkedSpans, 'spans' | 'lanes' | 'pair
 
   function laneOf(i: number): number {
     const [span, lane] = [spans[i]!, findLane(i)];
-    const { recordedPeer } = factsOf(span);
+    const { recordedPeer, serverName, address } = factsOf(span);
     if (recordedPeer === undefined || lane < 0) return lane;
     const names = [ownNames.serverNameOf(span) ?? recordedPeer, endpointOf(span, recordedPeer)];
+    if (serverName !== undefined) names.push(`${recordedPeer} ${address}`);
     for (const name of names.map(nodeName)) if (!formerLanes.has(name)) formerLanes.set(name, lane);
     return lane;
   }

@@ -56,7 +56,7 @@ it.each<[string, Span[][], string]>([
   ],
   ['one of two servers', [query('a', 5433), query('b', 5432)], 'postgresql db:5433'],
   ['the only server', [query('a', 5432), query('b', undefined)], 'postgresql'],
-  ['one spelling of a server', [query('a', 5432), query('b', undefined), query('c', 5433)], 'postgresql db'],
+  ['one spelling of a server', [query('a', undefined), query('b', 5432), query('c', 5433)], 'postgresql db:5432'],
 ])('names a peer after %s, in any order', (_, traces, expected) => {
   for (const ordered of [traces, traces.toReversed()])
     expect(drawn(ordered.flat()).header.nodes.map(({ id }) => id)).toEqual(['web', expected]);
