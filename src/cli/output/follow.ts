@@ -43,11 +43,11 @@ export function followOutputOf(typed: string, all: readonly ListedTrace[]): Foll
   const requestLine = (request: ListedTrace): string => {
     const { trace, service, us } = request.summary;
     const start = formatOffset(startOf(request) - startOf(requests[0]!));
-    return `- ${names.request(trace)}, at ${start}: ${service} ${routeAndStatus(request)}, ${formatDuration(us)}, trace ${trace}`;
+    return `  ${names.request(trace)}, at ${start}: ${service} ${routeAndStatus(request)}, ${formatDuration(us)}, trace ${trace}`;
   };
   const factLines = facts.map(({ kind, text }) => {
     const { title, page } = ORDER_NOTES[kind];
-    return `- ${text} Background: ${title} (${page}).`;
+    return `  ${text} Background: ${title} (${page}).`;
   });
   const lines = [
     foundIdentifierText({ ...identifier, requestCount: requests.length }),
@@ -55,10 +55,10 @@ export function followOutputOf(typed: string, all: readonly ListedTrace[]): Foll
     'Requests',
     ...(requests.length <= MAX_LISTED
       ? requests.map(requestLine)
-      : [...drawn.map(requestLine), `- ${countedRequests(order.others)}`]),
+      : [...drawn.map(requestLine), `  ${countedRequests(order.others)}`]),
     '',
     'Recorded order',
-    ...(facts.length === 0 ? [NO_ORDER_FACTS] : factLines),
+    ...(facts.length === 0 ? [`  ${NO_ORDER_FACTS}`] : factLines),
   ];
   return {
     trace: order.facts[0]?.request ?? drawn[0]!.summary.trace,

@@ -11,7 +11,7 @@ import type { IdentifierIndex } from './identifier-index';
 import { requestIdentifiers, requestSubjects } from './request-identifiers';
 
 /** The groups are the name and the value. */
-const NAMED_VALUE = /^\/?(?:[\w-]+\/)*([\p{L}_][\p{L}\d_.-]*)(?:\s*[=:#/]\s*|\s+[#№]?)["“']?([^\s"”']+)["”']?$/u;
+const NAMED_VALUE = /^\/?(?:[\w-]+\/)*([\p{L}_][\p{L}\d_.-]*)(?:\/|\s*[=:#]\s*|\s+[#№]?)["“']?([^\s"”']+)["”']?$/u;
 const MAX_TEXT_CHARS = 300;
 const MAX_SHOWN_CHARS = 60;
 const MAX_EXAMPLES = 5;

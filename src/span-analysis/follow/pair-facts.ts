@@ -114,6 +114,8 @@ function writeAfterOlderRead(late: StoreUse, pair: Pair): OrderFact | undefined 
 function overtakenWrite(late: StoreUse, pair: Pair): OrderFact | undefined {
   const { own, other, gap } = pair;
   if (!isWrite(late) || late.effect !== 'update' || onlyFillsCaches(own) || onlyFillsCaches(other)) return undefined;
+  // Work that continues an unrecorded request starts later than that request did.
+  if (own.root.name !== other.root.name && (isContinuation(own.root) || isContinuation(other.root))) return undefined;
   const headStart = gap({ span: own.root, at: own.root.start! }, { span: other.root, at: other.root.start! });
   const statementOf = ({ span }: StoreUse): string => generalName(span.name, span);
   const previous = writesBeside(late, pair).findLast((write) => statementOf(write) === statementOf(late));
@@ -121,6 +123,10 @@ function overtakenWrite(late: StoreUse, pair: Pair): OrderFact | undefined {
   if (writeGap === undefined || writeGap.order === 'none' || headStart.order === 'none') return undefined;
   const fields = pairFields(pair, late, previous!.span, writeGap, headStart);
   return { kind: 'overtaken', ...fields, headStartUs: headStart.ns / 1000 };
+}
+
+function isContinuation({ kind, parent, links }: Span): boolean {
+  return kind !== 'server' && (kind === 'consumer' || parent !== undefined || links.length > 0);
 }
 
 function endAfterCommit(slow: StoreUse, pair: Pair): OrderFact | undefined {

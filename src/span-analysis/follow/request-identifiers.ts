@@ -12,7 +12,7 @@ import type { Identifier } from '../../trace/identifier';
 import { accessesOf } from '../overlaps/access';
 import { isStoreCall, storeOf } from '../overlaps/store';
 import type { ListedTrace } from '../trace-list';
-import { batchParents } from './batch-items';
+import { soleRecords } from './sole-records';
 
 /** Its kind is as recorded, and not yet joined with others. */
 export interface RequestIdentifier extends Identifier {
@@ -48,8 +48,8 @@ export function requestSubjects(request: ListedTrace): readonly RequestIdentifie
   return things.filter(({ count }) => count === most);
 }
 
-/** A batch names the things of all its requests, so it counts for none of them. */
-function readIdentifiers({ spans, logs = [] }: ListedTrace): RequestIdentifier[] {
+function readIdentifiers(request: ListedTrace): RequestIdentifier[] {
+  const { spans, logs } = soleRecords(request);
   const found = new Map<string, Counted>();
   let bareKind: string | undefined;
   const add = (mention: Mention, isRoot: boolean): void => {
@@ -62,12 +62,9 @@ function readIdentifiers({ spans, logs = [] }: ListedTrace): RequestIdentifier[]
     counted.isAddress ||= isAddress(mention);
     counted.isInPath ||= isRoot && place === 'path';
   };
-  const [root, inBatch] = [rootOf(spans), batchParents(spans)];
-  // A consumer whose requests are not recorded has no other identifiers than those of its batch.
-  const shared = new Set(inBatch.has(root!) ? [] : Array.from(inBatch.keys(), ({ id }) => id));
-  for (const span of spans)
-    if (shared.size === 0 || !inBatch.has(span)) for (const mention of spanMentions(span)) add(mention, span === root);
-  for (const log of logs) if (!shared.has(log.span!)) for (const mention of logMentions(log)) add(mention, false);
+  const root = rootOf(request.spans);
+  for (const span of spans) for (const mention of spanMentions(span)) add(mention, span === root);
+  for (const log of logs) for (const mention of logMentions(log)) add(mention, false);
   return [...found.values()];
 }
 

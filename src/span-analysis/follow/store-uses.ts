@@ -15,8 +15,8 @@ import { isStoreCall, storeOf } from '../overlaps/store';
 import type { Store } from '../overlaps/store';
 import type { Target } from '../overlaps/targets';
 import type { ListedTrace } from '../trace-list';
-import { batchParents } from './batch-items';
-import { requestIdentifiers, requestSubjects } from './request-identifiers';
+import { requestSubjects } from './request-identifiers';
+import { soleRecords } from './sole-records';
 
 /** One successful call on one table or key. */
 export interface StoreUse extends Period {
@@ -58,22 +58,22 @@ export function isWrite({ effect, ending }: StoreUse): boolean {
 }
 
 function readUses(request: ListedTrace): StoreUse[] {
-  const storeKey = (span: Span): string => JSON.stringify(storeOf(span));
-  const stores = new Set(request.spans.filter(isStoreCall).map(storeKey));
-  const thingsOf = createThingFinder(request);
+  const calls = soleRecords(request).spans.filter(isStoreCall);
+  const storeKeys = new Map(calls.map((span) => [span, JSON.stringify(storeOf(span))]));
+  const subjects = requestSubjects(request);
   const uses: StoreUse[] = [];
-  for (const key of stores) {
+  for (const key of new Set(storeKeys.values())) {
     const store = JSON.parse(key) as Store;
-    for (const { calls } of sessionsOf(request.spans, store)) {
+    for (const session of sessionsOf(request.spans, store)) {
       let open: OpenUse[] = [];
-      for (const call of calls)
+      for (const call of session.calls)
         for (const access of call.accesses) {
           if (!('target' in access)) {
             if (access.kind === 'end') for (const use of open) use.ending = endingOf(call);
             open = [];
-          } else if (call.to < Infinity && !hasFailed(call.span) && storeKey(call.span) === key) {
+          } else if (call.to < Infinity && !hasFailed(call.span) && storeKeys.get(call.span) === key) {
             const { span, from, to } = call;
-            const [effect, things] = [effectOf(access, span), thingsOf(span, access, store)];
+            const [effect, things] = [effectOf(access, span), thingsOf(span, access, store, subjects)];
             open.push({ span, from, to, effect, store, target: access.target, things, ending: undefined });
             uses.push(open.at(-1)!);
           }
@@ -95,23 +95,17 @@ function effectOf({ kind, label }: TargetAccess, span: Span): StoreUse['effect']
   return OVERWRITING_VERB.test(label) ? 'update' : DELETING_VERB.test(label) ? 'delete' : 'other';
 }
 
-function createThingFinder(request: ListedTrace): (span: Span, access: TargetAccess, store: Store) => Identifier[] {
-  const [subjects, inBatch] = [[...requestSubjects(request)], batchParents(request.spans)];
-  const isOwn = ({ kind, value }: Identifier): boolean =>
-    requestIdentifiers(request).some((each) => each.kind === kind && each.value === value);
-  return (span, { target }, store) => {
-    // A key such as `cart:alice` has no value that is certainly an identifier, so it needs the request's word for it.
-    const ofKey = store.isKeyValue ? keyMentions(target.id) : [];
-    const own = [...ofKey, ...(store.isKeyValue ? [] : spanMentions(span))].filter(
-      (mention) => namesEntity(mention) || subjects.some(({ value }) => value === mention.value),
-    );
-    if (!inBatch.has(span)) return own.length > 0 ? own : subjects;
-    // In a batch, a call belongs to this request only if it, or the item around it, names one of its identifiers.
-    let named = own;
-    for (let item = inBatch.get(span); named.length === 0 && item && inBatch.get(item); item = inBatch.get(item))
-      named = spanMentions(item).filter(namesEntity);
-    return named.filter(isOwn);
-  };
+function thingsOf(
+  span: Span,
+  { target }: TargetAccess,
+  store: Store,
+  subjects: readonly Identifier[],
+): readonly Identifier[] {
+  // The last word of a key such as `cart:alice` is an identifier only if the request is about it.
+  const own = (store.isKeyValue ? keyMentions(target.id) : spanMentions(span)).filter(
+    (mention) => namesEntity(mention) || subjects.some(({ value }) => value === mention.value),
+  );
+  return own.length > 0 ? own : subjects;
 }
 
 function firstAndLast(uses: readonly StoreUse[]): StoreUse[] {

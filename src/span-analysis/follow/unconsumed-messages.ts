@@ -1,12 +1,15 @@
 /**
  * Finds the messages whose name has no consumer in the whole recording. An untraced consumer and sampling look the
- * same, so the name must be rare, and the other messages of its broker must nearly all have their consumers.
+ * same. So the name must be rare, the other messages of its broker must nearly all have their consumers, and a request
+ * with the same route and status must have sent another message instead, which has a consumer.
  */
+import { addTo } from '../../base/structures/collections';
 import { createHiddenField } from '../../base/structures/hidden-field';
 import { factsOf } from '../../spans/facts/read-facts';
 import { isSameProcess } from '../../spans/span';
 import type { Span } from '../../spans/span';
 import { hasFailed } from '../../spans/span-error';
+import { rootOf } from '../../spans/trace-groups';
 import type { ListedTrace } from '../trace-list';
 import type { OrderFact } from './order-fact';
 
@@ -28,6 +31,8 @@ interface Tally {
 interface Brokers {
   /** By broker and by name. */
   readonly tallies: ReadonlyMap<string, ReadonlyMap<string, Tally>>;
+  /** The requests with a message that has a consumer, by their route and status. */
+  readonly served: ReadonlyMap<string, readonly ListedTrace[]>;
   /** A later message may still be on its way. */
   readonly settledUntil: number;
 }
@@ -43,7 +48,7 @@ export function unconsumedFacts(request: ListedTrace, all: readonly ListedTrace[
   const unconsumed = messageSpans(request).filter(({ isConsumed }) => !isConsumed);
   if (unconsumed.length === 0) return [];
   if (!brokersOfRecording.has(all)) brokersOfRecording.set(all, readBrokers(all));
-  const { tallies, settledUntil } = brokersOfRecording.get(all)!;
+  const { tallies, served, settledUntil } = brokersOfRecording.get(all)!;
   const seen = new Set<Tally>();
   return unconsumed.flatMap(({ span, broker, name }): OrderFact[] => {
     const own = tallies.get(broker)?.get(name);
@@ -54,6 +59,8 @@ export function unconsumedFacts(request: ListedTrace, all: readonly ListedTrace[
     const isRare = own.published < MAX_SHARE_OF_NAME * sum(({ published }) => published);
     const [expected, consumed] = [sum((each) => (each.hasConsumer ? each.published : 0)), sum((each) => each.consumed)];
     if (!isRare || consumed === 0 || consumed < MIN_CONSUMED_SHARE * expected) return [];
+    const lacksName = (other: ListedTrace): boolean => messageSpans(other).every((each) => each.name !== name);
+    if (served.get(outcomeKey(request))?.some(lacksName) !== true) return [];
     const { trace } = request.summary;
     return [{ kind: 'no-consumer', spans: [span], at: span, request: trace, isUncertain: false, count: own.published }];
   });
@@ -72,7 +79,15 @@ function readBrokers(all: readonly ListedTrace[]): Brokers {
     tally.published++;
     if (isConsumed) tally.consumed++;
   }
-  return { tallies, settledUntil };
+  const served = new Map<string, ListedTrace[]>();
+  for (const request of all)
+    if (messageSpans(request).some((each) => each.isPublish && each.isConsumed))
+      addTo(served, outcomeKey(request), request);
+  return { tallies, served, settledUntil };
+}
+
+function outcomeKey({ summary: { service, name, failed }, spans }: ListedTrace): string {
+  return `${service}\n${name}\n${factsOf(rootOf(spans)!).result.httpStatus ?? failed}`;
 }
 
 function messageSpans({ spans }: ListedTrace): readonly MessageSpan[] {

@@ -1,0 +1,62 @@
+// @module-tag slow
+/** `--follow` of `explain`, `convert` and `export`, on the bundled shop. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { root } from '../bundled';
+import { encodeShop, generateShop } from '../span-analysis/follow/shop';
+import { faultline, file, installProgram, pathOf } from './program';
+
+const SHOP = join(root, 'media', 'traces', 'spans', 'shop.otlp.jsonl');
+
+installProgram();
+
+it('lists the requests of an order by their start, and states their order', async () => {
+  const { status, out } = await faultline('explain', SHOP, '--follow', 'order 116', '--json');
+  const { follow } = JSON.parse(out) as { follow: { requests: string[] } };
+  expect(status).toBe(0);
+  expect({ ...follow, requests: follow.requests.map((trace) => trace.slice(0, 8)) }).toEqual({
+    kind: 'order',
+    value: '116',
+    requests: ['46ca378e', 'd1a4f433', 'e030e4f7', '00f106e9'],
+    facts: [
+      {
+        kind: 'overtaken',
+        text: 'Request 2 started 278 ms before request 3, but its UPDATE shipments came 549 ms after that of request 3.',
+        spans: [expect.stringMatching(/^\w{16}$/), expect.stringMatching(/^\w{16}$/)],
+      },
+    ],
+  });
+  expect((await faultline('explain', SHOP, '--follow', '115')).out).toContain('That does not exclude a race');
+});
+
+it('draws and exports those requests', async () => {
+  const { status, out } = await faultline('convert', SHOP, '--follow', 'order 116', '--to', 'mermaid');
+  expect([status, out.match(/UPDATE shipments/g)!.length > 1]).toEqual([0, true]);
+  const page = pathOf('order.html');
+  expect((await faultline('export', SHOP, '--follow', 'order 116', '--out', page)).status).toBe(0);
+  expect(readFileSync(page, 'utf8').includes('UPDATE shipments')).toBe(true);
+});
+
+it.for([['explain'], ['convert', '--to', 'svg'], ['export', '--out', pathOf('none.html')]])(
+  '%s lists the candidates of an ambiguous or unknown value',
+  async ([command, ...options]) => {
+    const shop = file('generated.json', encodeShop(generateShop(0).spans));
+    const follow = (typed: string, ...more: string[]) =>
+      faultline(command!, shop, '--follow', typed, ...options, ...more);
+    expect(await follow('1101')).toMatchObject({
+      status: 2,
+      out: '',
+      err: expect.stringMatching(/order 1101 · 7 requests, coupon 1101/),
+    });
+    expect(await follow('order 9')).toMatchObject({
+      status: 2,
+      out: '',
+      err: expect.stringMatching(/No request records order 9.* order 110/),
+    });
+    expect(await follow('order 1101', '--trace', 'a')).toMatchObject({
+      status: 2,
+      err: expect.stringMatching(/cannot be used with --trace/),
+    });
+  },
+);
