@@ -92,11 +92,13 @@ test('beside its text, the diagram keeps its room, highlights the cursor’s lin
   await inHost(() => source.moveCursorTo('model:'));
   await expect.poll(() => picture.getAttribute('data-highlighted')).toBe(ofStep);
 
-  await setFaults(`${PAUSE}  # A comment\n`);
-  await page.locator('.banner.change .outcome', { hasText: 'the same as before' }).waitFor();
+  await inHost(() => source.replace(/^title: .*/m.exec(SCENARIO)![0], 'title: Renamed'));
+  await page.getByRole('heading', { name: 'Renamed' }).waitFor();
   expect(await page.getByRole('slider').first().getAttribute('aria-valuetext')).toBe(step);
+  // The run of the shorter pause has no violation, and so no sentence.
   await setFaults(PAUSE.replace('16s', '13s'));
-  await page.locator('.lesson[data-screen="ending"]').waitFor({ state: 'attached' });
-  expect(await page.locator('.sentence-bar').isVisible()).toBe(true);
+  await expect.poll(() => page.locator('.where .index').innerText()).toMatch(/^Step (\d+) of \1$/);
+  await setFaults(PAUSE.replace('16s', '15.5s'));
+  await page.locator('.sentence-bar[data-is-in-column]').waitFor();
   expect(source.editor.revealed).toEqual([]);
 });

@@ -24,12 +24,12 @@ export function revealedEvents(store: Store): readonly number[] | undefined {
  */
 export function showResultAfterEdit(store: Store): void {
   let shown: Run | undefined;
-  /** The run of an edit, until its result is shown. That result can arrive later, with the ghost. */
+  /** The run of an edit, until it has a sentence. That can arrive later, with the ghost, or not at all. */
   let edited: Run | undefined;
   const showResult = (): void => {
     if (store.source.is !== 'focused') edited = undefined;
-    if (edited === undefined || !edited.complete || shownSentence(edited) === undefined) return;
-    edited = undefined;
+    if (edited?.complete !== true) return;
+    if (shownSentence(edited) !== undefined) edited = undefined;
     if (!isAtEnding(store)) store.move('last');
   };
   store.on('run', () => {
