@@ -37,7 +37,7 @@ test('draws equal calls as one row with their count, but only in the story', () 
 
 test('marks a failed call, and does not count it among the others', () => {
   const source = sourceOf(twentyCalls(4));
-  expect(source.match(/rect [^]*?\n +end\n/g)).toContainEqual(expect.stringContaining('get #10005; failed'));
+  expect(source.match(/rect [^]*?\n +end\n/g)).toContainEqual(expect.stringContaining('get · #10005; failed'));
   expect(countsOf(source)).not.toContain('20');
 });
 

@@ -91,7 +91,7 @@ function recordedEnds(trace: Trace, { heads, rows }: SequenceDiagram, arrow: Arr
   const isFromBroker = from.icon === 'queue' && arrow.isResponse;
   if (kind[own] !== KIND.send || !(isFromBroker || from.nodes.includes(node[own]!))) return undefined;
   const departure = rows.findIndex(
-    (each) => each.is === 'note' && each.events[0] === own && each.horizontalText !== undefined,
+    (each) => each.is === 'note' && each.events.includes(own) && each.horizontalText !== undefined,
   );
   const send = { row: departure < 0 ? row : departure, event: own, isSend: true, isQueued };
   const end = partner[own]!;

@@ -35,8 +35,8 @@ interface Outcome {
 
 export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   const { span } = call;
-  // A call that fails at once, such as a refused connection, is no wait.
-  const isWait = call.handler >= 0 || isLong(context, call);
+  // A call that fails at once, such as a refused connection, is no wait. Only the caller's own span records one.
+  const isWait = call.handler < 0 ? isLong(context, call) : call.handler !== span;
   if (call.kind === 'call' && isWait && hasSpanFlag(context, span, 'abandoned')) return abandonedLines(context, call);
   const failed = [span, call.kind === 'publish' ? -1 : call.handler].find((each) =>
     hasSpanFlag(context, each, 'failed'),
@@ -86,17 +86,12 @@ function abandonedLines(context: LineContext, call: DrawnCall): PlacedLine[] {
     },
     { ...note, line: { ...note.line, colour: WARNING_COLOUR, hasFailed: isUnrecovered(spans, span) } },
   ];
-  if (response < 0) return lines;
-  const lateUs = handler < 0 || handler === span ? 0 : spans.end[handler]! - spans.end[span]!;
+  const lateUs = handler < 0 ? 0 : spans.end[handler]! - spans.end[span]!;
   const { kind, partner } = context.scene.columns;
-  const fate = lateUs > 0 ? `${formatDuration(lateUs)} too late` : 'not received';
-  const label = [statusOf(context, call) ?? NO_STATUS, fate].join(', ');
-  const reply = replyLine(context, call, [label]);
-  const isLost = lateUs > 0 || kind[partner[response]!] === KIND.lose;
-  return [
-    ...lines,
-    { ...reply, arrival: undefined, line: { ...(reply.line as Arrow), fate: isLost ? 'lost' : 'unknown' } },
-  ];
+  if (response < 0 || (lateUs <= 0 && kind[partner[response]!] !== KIND.lose)) return lines;
+  const fate = lateUs > 0 ? `${formatDuration(lateUs)} too late` : 'lost';
+  const reply = replyLine(context, call, [`${statusOf(context, call) ?? NO_STATUS}, ${fate}`]);
+  return [...lines, { ...reply, arrival: undefined, line: { ...(reply.line as Arrow), fate: 'lost' } }];
 }
 
 function lastInnerRank({ explanation, incident, rankOf }: LineContext, handler: number): number {
@@ -129,6 +124,9 @@ function requestLine(
   const name = shortLabel(queued?.name ?? callName(context, call));
   const remarks = [...(queued?.remarks ?? []), remark].filter(Boolean).join(', ');
   const parts = [status === undefined ? name : `${name} → ${status}`, remarks].filter(Boolean);
+  // An error has its own line, whereas a bare failure is one more remark.
+  const errors = failure !== undefined && call.reason !== undefined ? [failure] : [];
+  if (failure !== undefined && errors.length === 0) parts.push(failure);
   const colour = runColour(context, call);
   const line: Arrow = {
     is: 'arrow',
@@ -143,7 +141,7 @@ function requestLine(
       kind === 'delivery' ? -1 : firstEvent[span],
       ...events,
     ),
-    paragraphs: [parts.join(' · '), ...(failure ? [failure] : [])],
+    paragraphs: [parts.join(' · '), ...errors],
     isResponse: false,
     fate: scene.columns.kind[delivery] === KIND.lose ? 'lost' : 'delivered',
     colour,
@@ -157,7 +155,7 @@ function requestLine(
     },
   };
   const bars: BarStart[] = isHandled
-    ? [{ party: to, until: rankOf(lastEvent[handler]!), look: 'handler', colour }]
+    ? [{ party: to, until: Math.max(rankOf(lastEvent[handler]!), rankOf(call.response)), look: 'handler', colour }]
     : [];
   const arrives = arrival >= 0 && timeOf(arrival) !== undefined;
   return {

@@ -31,7 +31,28 @@ export interface BarStart {
 
 export function inLaneOrder(lines: readonly PlacedLine[], nameOf: (party: number) => string): PlacedLine[] {
   const late = overtakenArrows(lines);
-  return lines.flatMap((each) => (late.has(each) ? slopeOf(each, nameOf) : each)).sort((a, b) => a.rank - b.rank);
+  const split = lines.flatMap((each) => (late.has(each) ? slopeOf(each, nameOf) : each));
+  return withSharedSends(split.sort((a, b) => a.rank - b.rank));
+}
+
+/** The handlers of one span, such as the attempts of a job, share the note of their send. */
+function withSharedSends(lines: readonly PlacedLine[]): PlacedLine[] {
+  const sentText = ({ line, us }: PlacedLine): string | undefined =>
+    line.is === 'note' && line.isSend === true && line.sign === undefined
+      ? `${line.lane} ${us} ${line.horizontalText}`
+      : undefined;
+  const result: PlacedLine[] = [];
+  for (const placed of lines) {
+    const previous = result.at(-1);
+    if (previous === undefined || sentText(placed) === undefined || sentText(placed) !== sentText(previous))
+      result.push(placed);
+    else
+      result[result.length - 1] = {
+        ...previous,
+        line: { ...previous.line, events: [...previous.line.events, ...placed.line.events] },
+      };
+  }
+  return result;
 }
 
 /** Returns the arrows that would stand above something that their receiver did before they arrived. */
