@@ -62,7 +62,7 @@ export function layOutClockRuler(ruler: ClockRuler, area: FootArea): FootPart | 
       const comparison = comparisonAt(ruler, past.flat());
       const drawRow = (marks: readonly ClockMark[], k: number): SvgNode[] => {
         const line = { y: area.top + TITLE_PX + k * ROW_PX + LINE_PX, xOf };
-        const drawn = marks.map((mark) => drawMark(mark, line, marks, comparison?.earlier));
+        const drawn = marks.map((mark) => drawMark(mark, line, marks, comparison));
         const all = drawn.toReversed().flatMap((each) => each.labels);
         const labels = all.toSorted((a, b) => Number('sign' in a) - Number('sign' in b));
         const extents = drawn.flatMap(({ extent }) => extent ?? []);
@@ -73,7 +73,7 @@ export function layOutClockRuler(ruler: ClockRuler, area: FootArea): FootPart | 
         ];
       };
       const nodes = [
-        ...(comparison ? drawComparison(comparison, xOf, area, heightPx) : []),
+        ...(comparison ? drawOverlap(comparison, xOf, area, heightPx) : []),
         drawFootText(TITLE, area.left, area.top + TITLE_PX / 2 + 1, 'start'),
         ...past.flatMap((marks, k) => (marks.length === 0 ? [] : drawRow(marks, k))),
       ];
@@ -83,36 +83,42 @@ export function layOutClockRuler(ruler: ClockRuler, area: FootArea): FootPart | 
   };
 }
 
+/** The latest interval, and the one that it must follow. If they do not overlap, `startUs` is after `endUs`. */
 interface Comparison {
   readonly earlier: ClockReading;
   readonly later: ClockReading;
+  readonly startUs: number;
+  readonly endUs: number;
 }
 
 function comparisonAt({ compared }: ClockRuler, past: readonly ClockMark[]): Comparison | undefined {
   const later = past.toSorted((a, b) => a.event - b.event).findLast(isInterval);
   const earlier = later && compared.get(later.event);
-  return earlier && { earlier, later };
+  if (later === undefined || earlier === undefined) return undefined;
+  const [startUs, endUs] = [Math.max(earlier.earliest, later.earliest), Math.min(earlier.latest, later.latest)];
+  return { earlier, later, startUs, endUs };
 }
 
 /** Shades the times that lie in both intervals. */
-function drawComparison({ earlier, later }: Comparison, xOf: Line['xOf'], area: FootArea, heightPx: number): SvgNode[] {
-  const [startUs, endUs] = [Math.max(earlier.earliest, later.earliest), Math.min(earlier.latest, later.latest)];
-  const overlaps = startUs <= endUs;
-  const label = { text: overlaps ? `overlap: ${formatDuration(endUs - startUs)}` : 'no overlap', look: 'foot-strong' };
+function drawOverlap({ endUs, startUs }: Comparison, xOf: Line['xOf'], area: FootArea, heightPx: number): SvgNode[] {
+  if (startUs > endUs) return [];
+  const label = { text: `overlap: ${formatDuration(endUs - startUs)}`, look: 'foot-strong' };
   const [middle, halfPx] = [xOf((startUs + endUs) / 2), footTextPx(label) / 2];
   const x = Math.min(area.right - halfPx, Math.max(middle, area.left + footTextPx(TITLE) + NAME_GAP_PX + halfPx));
   const box = { left: xOf(startUs), right: xOf(endUs), top: area.top + 2, bottom: area.top + heightPx - 2 };
-  return [
-    ...(overlaps ? [rect('foot-overlap', box, 3)] : []),
-    drawFootText(label, x, area.top + TITLE_PX / 2 + 1, 'middle'),
-  ];
+  return [rect('foot-overlap', box, 3), drawFootText(label, x, area.top + TITLE_PX / 2 + 1, 'middle')];
 }
 
-function drawMark(mark: ClockMark, line: Line, row: readonly ClockMark[], compared?: ClockReading): DrawnMark {
+function drawMark(mark: ClockMark, line: Line, row: readonly ClockMark[], comparison?: Comparison): DrawnMark {
   const isLatest = mark === row.at(-1);
   if (mark.is === 'jump') return drawJump(mark, line, isLatest);
-  if (isInterval(mark)) return drawInterval(mark, line, isLatest, mark === compared);
-  return isLatest ? drawReading(mark, line) : drawEarlierReading(mark, line);
+  if (mark.latest === mark.earliest) return isLatest ? drawReading(mark, line) : drawEarlierReading(mark, line);
+  // Only the compared intervals stand out, because any others may overlap without consequence.
+  const isCompared = comparison === undefined ? isLatest : mark === comparison.earlier || mark === comparison.later;
+  const drawn = drawInterval(mark, line, isLatest && isCompared, isCompared);
+  if (mark !== comparison?.later || comparison.startUs <= comparison.endUs) return drawn;
+  const gap = { text: 'no overlap', look: 'foot-strong', x: line.xOf((comparison.startUs + comparison.endUs) / 2) };
+  return { ...drawn, labels: [gap, ...drawn.labels] };
 }
 
 function drawReading(reading: ClockReading, { xOf, y }: Line): DrawnMark {

@@ -72,8 +72,8 @@ function drawTally(scene: Scene, { isReached, round, seats }: Tally, { left, sea
   const y = top + Y.title;
   return [
     drawFootText(title, left, y, 'start'),
-    drawFootText(need, needX, y, 'start'),
-    ...(isReached ? [glyphAt('foot-check', CHECK, needX + needPx - CHECK_PX / 2 + 2, y)] : []),
+    drawFootText(need, needX + CHECK_PX, y, 'start'),
+    ...(isReached ? [glyphAt('foot-check', CHECK, needX + CHECK_PX / 2 - 1, y)] : []),
     glyphAt('foot-post', `M0 ${-SEAT_HALF_PX - 1}v${2 * SEAT_HALF_PX + 3}`, postX, top + Y.seats),
     ...seats.flatMap((seat, k) => drawSeat(scene, seat, { left: seatLeft(k), top, seatPx })),
   ];

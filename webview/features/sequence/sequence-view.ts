@@ -32,8 +32,6 @@ import type { SequenceDiagram } from '../../../src/diagram/content/sequence/rows
 import { layOutFoot } from '../../../src/diagram/foot/foot';
 import type { Foot } from '../../../src/diagram/foot/foot';
 import { layOutSequenceAbove } from '../../../src/diagram/foot/sequence-space';
-import type { Scene } from '../../../src/diagram/scene/scene';
-import type { Moments } from '../../../src/diagram/structure/moments';
 import type { SequenceHighlight } from '../../../src/diagram/sequence/highlight';
 import { sequenceHit } from '../../../src/diagram/sequence/hit';
 import type { SequenceHit } from '../../../src/diagram/sequence/hit';
@@ -52,6 +50,7 @@ import { panelStyles } from '../../ui/styles/panel-styles';
 import { sequenceStyles } from '../../ui/mermaid/sequence-styles';
 import { measuredFonts } from '../../ui/sequence/fonts';
 import { pictureStyles } from '../../ui/sequence/picture-styles';
+import type { FootStory } from './foot-source';
 import { runPicture } from './run-picture';
 import { completePicture } from './sequence-picture';
 import type { Picture } from './sequence-picture';
@@ -67,11 +66,6 @@ const LINE_LIST = {
   attribute: false,
   hasChanged: (next: unknown, old: unknown): boolean => String(next) !== String(old),
 };
-
-export interface FootStory {
-  readonly scene: Scene;
-  readonly moments: Moments | undefined;
-}
 
 export class SequenceView extends LitElement {
   static override shadowRootOptions = { ...LitElement.shadowRootOptions, delegatesFocus: true };

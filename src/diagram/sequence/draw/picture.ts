@@ -50,9 +50,10 @@ export function drawSequence(layout: SequenceLayout, step: SequenceStep = {}): S
   const motion = step.motion && motionIn(layout, step.motion);
   const isShown = (k: number): boolean => motion?.hidden.has(k) !== true && motion?.travels.get(k)?.kind !== 'departs';
   const marked = highlight.rows.filter((k) => k < rows.length && isShown(k));
+  const aroundVote = flightsAroundVote(layout.diagram);
   const emphasisOf = (k: number): Emphasis => {
     if (marked.includes(k)) return highlight.ticks.some(([row]) => row === k) ? '' : 'seq-lit';
-    return isEnding && rows[k]!.isBackground ? 'muted' : '';
+    return (isEnding && rows[k]!.isBackground) || aroundVote.includes(k) ? 'muted' : '';
   };
   const rowAt = (k: number): SvgNode => {
     if (motion?.hidden.has(k) === true) return HIDDEN_ROW;
@@ -179,4 +180,12 @@ function cached(layout: SequenceLayout, key: string, draw: () => SvgNode): SvgNo
   const parts = drawnParts.get(layout)!;
   if (!parts.has(key)) parts.set(key, draw());
   return parts.get(key)!;
+}
+
+/** Returns the rows of the messages in flight, while the result is a vote and nothing has arrived after it. */
+function flightsAroundVote({ result, rows }: SequenceLayout['diagram']): number[] {
+  const vote = result?.lines.find((k) => rows[k]?.is === 'note' && rows[k].votes !== undefined);
+  if (vote === undefined) return [];
+  const arrows = rows.flatMap((row, k) => (k > vote && row.is === 'arrow' ? { k, end: row.end } : []));
+  return arrows.every(({ end }) => end === 'envelope') ? arrows.map(({ k }) => k) : [];
 }

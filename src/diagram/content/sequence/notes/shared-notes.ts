@@ -13,6 +13,8 @@ import type { Place } from '../order/places';
 
 /** A note takes more space than the story's break, so outside a pause or a lease only a wait of this share has one. */
 const MIN_WAIT_SHARE = 1 / 3;
+/** The distance in rows by which a band precedes the row after it. All else between two rows follows the band. */
+const BAND_LEAD = 0.9;
 
 export function networkNotes(frame: TextFrame): Entry[] {
   const { events, scene } = frame;
@@ -39,7 +41,8 @@ export function waitNotes({ axis, from, scene, to }: TextFrame, periods: readonl
   };
   return statedWaits(scene, axis, blocks).flatMap(({ isBand, row, us }) => {
     if ((us < minUs && !isBand) || followsRepeats(row)) return [];
-    return [sharedNote('gap', { at: row, event: NO_EVENT, phase: 'wait' }, waitLabel(us))];
+    // A lease that expires during the wait must not seem to expire at once.
+    return [sharedNote('gap', { at: isBand ? row - BAND_LEAD : row, event: NO_EVENT, phase: 'wait' }, waitLabel(us))];
   });
 }
 
