@@ -23,6 +23,7 @@ import { storySizeOf } from '../screen';
 import type { Screen } from '../screen';
 import { MAX_FIXED_LANES } from '../../../src/base/control';
 import { withMarkedPhrase } from '../../ui/text/marked-phrase';
+import { MIN_SCALE } from '../../../src/diagram/sequence/layout/plan';
 import { drawSequenceStep, reachedInSequence } from './sequence-stage';
 
 const MARKER_PX = 30;
@@ -230,7 +231,7 @@ function scrollBetween(stage: Element, from: ScrollPosition, to: ScrollPosition,
 export function timelineStage(timeline: TimelineSteps, step: number, screen: Screen): TemplateResult {
   const { widthPx, heightPx, steps, sequence } = timeline;
   const { svg } = steps[step]!;
-  const scale = timelineScale(screen);
+  const scale = timelineScale(timeline, screen);
   if (sequence !== undefined) {
     const { headsPx, heads, rows } = sequence;
     return html`<div class="p-stage" tabindex="0" role="region" aria-label="Diagram"><div class="p-heads">
@@ -248,14 +249,25 @@ export function timelineStage(timeline: TimelineSteps, step: number, screen: Scr
   </div></div>`;
 }
 
-export function revealTimeline(stage: Element, { steps }: TimelineSteps, step: number, screen: Screen): void {
-  const { y, height } = steps[step]!.focus;
-  const scale = timelineScale(screen);
+export function revealTimeline(stage: Element, timeline: TimelineSteps, step: number, screen: Screen): void {
+  const { y, height } = timeline.steps[step]!.focus;
+  const scale = timelineScale(timeline, screen);
   // The axis and the callers stay in view if the row fits below them.
   const fitsFirstScreen = (y + height) * scale <= stage.clientHeight;
   stage.scrollTo({ top: fitsFirstScreen ? 0 : (y + height / 2) * scale - stage.clientHeight / 2 });
+  if (timeline.sequence !== undefined) centreOnSubject(stage);
 }
 
-function timelineScale({ scale }: Screen): number {
-  return (scale * FONT_PX) / TIMELINE_FONT_PX;
+/** A phone shows only some lanes of a sequence diagram. They are those of the step, or else those of the result. */
+function centreOnSubject(stage: Element): void {
+  const subject = stage.querySelector('[aria-current=step]') ?? stage.querySelector('rect.seq-result');
+  if (subject === null) return stage.scrollTo({ left: 0 });
+  const [box, view] = [subject.getBoundingClientRect(), stage.getBoundingClientRect()];
+  stage.scrollBy({ left: (box.left + box.right - view.left - view.right) / 2 });
+}
+
+/** A sequence diagram shrinks to the width of the stage, as far as it does in the editor. */
+function timelineScale({ sequence, widthPx }: TimelineSteps, { scale, stagePx }: Screen): number {
+  const full = (scale * FONT_PX) / TIMELINE_FONT_PX;
+  return sequence === undefined ? full : Math.min(full, Math.max(MIN_SCALE, stagePx / widthPx));
 }
