@@ -266,8 +266,10 @@ function centreOnSubject(stage: Element): void {
   stage.scrollBy({ left: (box.left + box.right - view.left - view.right) / 2 });
 }
 
-/** A sequence diagram shrinks to the width of the stage, as far as it does in the editor. */
-function timelineScale({ sequence, widthPx }: TimelineSteps, { scale, stagePx }: Screen): number {
+/** A sequence diagram shrinks to the width of the page, as far as it does in the editor. */
+function timelineScale({ sequence, widthPx }: TimelineSteps, { scale }: Screen): number {
   const full = (scale * FONT_PX) / TIMELINE_FONT_PX;
-  return sequence === undefined ? full : Math.min(full, Math.max(MIN_SCALE, stagePx / widthPx));
+  return sequence === undefined
+    ? full
+    : Math.min(full, Math.max(MIN_SCALE, document.documentElement.clientWidth / widthPx));
 }

@@ -100,7 +100,7 @@ function arrowShape(row: ArrowRow, wrapped: WrappedText, lanes: Lanes, fonts: Fo
   const labelX = labelCentre(row, wrapped.widthPx, row.end === 'cross' ? x : targetX, lanes);
   // On a short arrow, the envelope is below the label.
   const isAboveEnvelope = row.end === 'envelope' && Math.abs(x - labelX) < wrapped.widthPx / 2 + REMARK_GAP_PX - 1;
-  const liftPx = isAboveEnvelope ? 2 * LABEL_LIFT_PX : LABEL_LIFT_PX;
+  const liftPx = isAboveEnvelope || row.signs?.isQueued === true ? 2 * LABEL_LIFT_PX : LABEL_LIFT_PX;
   const text =
     row.sharesLabel === true ? labelAt(NO_TEXT, labelX, 0) : labelAt(wrapped, labelX, -liftPx - wrapped.heightPx);
   const line = { left: Math.min(startX, x), right: Math.max(startX, x), top: -1, bottom: 1 };
