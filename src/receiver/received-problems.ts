@@ -31,7 +31,7 @@ const PAUSE_FACTOR = 9;
 export function createProblemReporter(
   groupsOf: () => Groups,
   emit: (problems: ReceivedProblems) => void,
-  afterAnalysis: AfterAnalysis = (then) => then(),
+  afterAnalysis: AfterAnalysis,
 ): ProblemReporter {
   let reported = signatureOf([], []);
   let logTimer: ReturnType<typeof setTimeout> | undefined;

@@ -72,6 +72,7 @@ export function createLiveTraces(
   const problems = createProblemReporter(
     () => ({ problems: index.listedGroups('problem'), clientErrors: index.listedGroups('clientError') }),
     (found) => emit({ type: 'problems', ...found }),
+    (then) => index.afterAnalysis(then),
   );
   /** The selected trace. It stays on screen even after the buffer evicts it. */
   let selected: BufferedTrace | undefined;
@@ -98,21 +99,21 @@ export function createLiveTraces(
   let nextDrawAt = 0;
 
   function scheduleDraw(): void {
-    timer ??= setTimeout(
-      () => {
-        timer = undefined;
-        const startMs = performance.now();
-        problems.report();
-        const isWaiting = isFollowing && selectNewest();
-        follower.joinArrivals();
-        const events = draw();
-        // Drawing takes at most half of the thread's time, so that requests still get their responses.
-        const endMs = performance.now();
-        nextDrawAt = endMs + Math.max(SNAPSHOT_INTERVAL_MS, (events / MAX_EVENTS_PER_SECOND) * 1000, endMs - startMs);
-        if (isWaiting) scheduleDraw();
-      },
-      Math.max(0, nextDrawAt - performance.now()),
-    );
+    timer ??= setTimeout(() => index.afterAnalysis(update), Math.max(0, nextDrawAt - performance.now()));
+  }
+
+  function update(): void {
+    clearTimeout(timer);
+    timer = undefined;
+    const startMs = performance.now();
+    problems.report();
+    const isWaiting = isFollowing && selectNewest();
+    follower.joinArrivals();
+    const events = draw();
+    // Drawing takes at most half of the thread's time, so that requests still get their responses.
+    const endMs = performance.now();
+    nextDrawAt = endMs + Math.max(SNAPSHOT_INTERVAL_MS, (events / MAX_EVENTS_PER_SECOND) * 1000, endMs - startMs);
+    if (isWaiting) scheduleDraw();
   }
 
   /** The user is waiting, so the throttle does not apply to the next snapshot. */

@@ -9,7 +9,7 @@ const MAX_PASSES = 4;
 
 /** `analyse` starts one pass over the traces. */
 export function createSlicedAnalysis(analyse: () => Generator<void, void>): AfterAnalysis {
-  const waiting: (() => void)[] = [];
+  const waiting = new Set<() => void>();
 
   function* passes(): Generator<void, void, boolean> {
     for (let pass = 0, wasPaused = true; wasPaused && pass < MAX_PASSES; pass++) {
@@ -26,12 +26,22 @@ export function createSlicedAnalysis(analyse: () => Generator<void, void>): Afte
       while (step.done !== true && performance.now() < untilMs) step = job.next(false);
       isDone = step.done === true;
     } finally {
-      if (isDone) for (const then of waiting.splice(0)) then();
+      if (isDone) finish();
       else setTimeout(runSlice, 0, job);
     }
   }
 
+  /** Each function resets its own timer, so an exception in one must not skip the others. */
+  function finish(): void {
+    const [first, ...others] = waiting;
+    waiting.clear();
+    for (const then of others) setTimeout(then, 0);
+    first!();
+  }
+
   return (then) => {
-    if (waiting.push(then) === 1) runSlice(passes());
+    const isIdle = waiting.size === 0;
+    waiting.add(then);
+    if (isIdle) runSlice(passes());
   };
 }
