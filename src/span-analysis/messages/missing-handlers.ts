@@ -30,7 +30,7 @@ export function findMissingHandlers(
   const found = new Map<MessageSpans, MissingHandler[]>();
   const handlers = orphansByParent(graph);
   if (handlers.length === 0) return found;
-  const executions = graph.sequence.filter((span) => isExecution(graph, span));
+  const executions = Array.from(graph.sequence).filter((span) => isExecution(graph, span));
   if (handlers.length * (messages.length + executions.length) > SPAN_LIMITS.orphanPairs) {
     graph.limits.add('orphanPairs');
     return found;
