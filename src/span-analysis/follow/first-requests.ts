@@ -29,7 +29,7 @@ interface Timed {
 
 export const MAX_FIRST_REQUESTS = 4;
 const MAX_WRITERS = 3;
-/** With more requests, each is compared only with the writers that are running, or have just ended. */
+/** With more requests, each is compared only with the writers that are running, and with the last one. */
 const MAX_FOR_ALL_PAIRS = 30;
 const MAX_RUNNING_WRITERS = 8;
 /** Only the best fact decides what is drawn, and the latest of a kind is the best. */
@@ -88,18 +88,21 @@ function* factsAmong(
     const own = timed[n]!;
     if (isWriter.has(own)) earlierCount--;
     facts.push(...unconsumedFacts(own.request, index.requests));
-    const isRefused = own.request.summary.lacksSuccess === true;
-    const earlier =
+    const recent = writers.slice(Math.max(0, earlierCount - MAX_RUNNING_WRITERS), earlierCount);
+    const concurrent =
       timed.length <= MAX_FOR_ALL_PAIRS
         ? timed.slice(0, n).filter((other) => isWriter.has(other) || isWriter.has(own))
-        : writers
-            .slice(Math.max(0, earlierCount - MAX_RUNNING_WRITERS), earlierCount)
-            .filter(({ end }) => isRefused || end + RECENT_WRITE_NS > own.start);
-    for (const { request } of earlier)
+        : recent.filter(({ end }) => end > own.start);
+    for (const { request } of concurrent)
       facts.push(
         ...pairFacts(own.request, request, index, identifier),
         ...pairFacts(request, own.request, index, identifier),
       );
+    // Only a read from another server can be a fact about two requests that do not overlap.
+    const last = recent.at(-1);
+    if (last === undefined || concurrent.includes(last)) continue;
+    if (own.request.summary.lacksSuccess === true || last.end + RECENT_WRITE_NS > own.start)
+      facts.push(...pairFacts(own.request, last.request, index, identifier));
   }
   return facts;
 }

@@ -101,8 +101,10 @@ function certainWords(fact: OrderFact, { request, call }: OrderNames): OrderWord
 /** Counts requests by their route and status. The routes have no recorded values, so a shared output may show them. */
 export function countedRequests(requests: readonly ListedTrace[]): string {
   const counts = new Map<string, number>();
+  const texts = new Map<string, string>();
   for (const request of requests) {
-    const text = routeAndStatus(request);
+    const key = `${statusOf(request)} ${request.summary.name}`;
+    const text = texts.get(key) ?? texts.set(key, routeAndStatus(request)).get(key)!;
     counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   const routes = [...counts].sort((a, b) => b[1] - a[1]);
@@ -112,9 +114,12 @@ export function countedRequests(requests: readonly ListedTrace[]): string {
   return `${groupedCountText(requests.length, 'more request')}: ${items.join(', ')}`;
 }
 
-export function routeAndStatus({ summary, spans }: ListedTrace): string {
-  const facts = factsOf(rootOf(spans)!);
-  const status = facts.result.httpStatus ?? (summary.failed ? 'failed' : undefined);
-  const route = spanNameForms(summary.name, facts).short;
+export function routeAndStatus(request: ListedTrace): string {
+  const route = spanNameForms(request.summary.name, factsOf(rootOf(request.spans)!)).short;
+  const status = statusOf(request);
   return status === undefined ? route : `${route} → ${status}`;
+}
+
+function statusOf({ summary, spans }: ListedTrace): string | undefined {
+  return factsOf(rootOf(spans)!).result.httpStatus ?? (summary.failed ? 'failed' : undefined);
 }

@@ -154,7 +154,9 @@ export function tracesOf(requests: readonly Request[]): ListedTrace[] {
         attributes: attributesOf(operation),
       }),
     );
-    return [...calls, span(id, from * TICK_MS, to * TICK_MS, common)];
+    // Each request is about its own visit, so none is listed first for a shared identifier.
+    const attributes = { 'url.path': `/visits/${Number(id.slice(1))}` };
+    return [...calls, span(id, from * TICK_MS, to * TICK_MS, { ...common, attributes })];
   };
   return runToEnd(listTraces(requests.map(spansOf)));
 }
