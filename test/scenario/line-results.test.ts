@@ -109,26 +109,27 @@ function observed(trace: Trace): string[] {
     .map((event) => JSON.stringify([trace.t[event], trace.node[event], trace.detail(event)]));
 }
 
-test.for(catalogueSample(bundledFiles('.scenario.yaml')).map((file) => [idOf(file.path), file] as const))(
-  'each hint of %s agrees with its trace',
-  ([, { text, files }]) => {
-    const { scenario, trace, expectations, results, hintAt } = experiment(text, files);
-    const { world, workloadSpans, faultSpans } = scenario;
-    const isOwn = ({ start }: Span): boolean => start < text.length;
-    const spans = [...workloadSpans, ...faultSpans, ...scenario.expect.map(({ span }) => span)];
-    expect(results.map(({ span }) => span)).toEqual(spans.filter(isOwn));
-    for (const [index, item] of world.workload.entries()) {
-      const invocations = invocationsOf(index, world.workload, trace);
-      if (isOwn(workloadSpans[index]!) && invocations)
-        checkRequest(hintAt(workloadSpans[index]!)!, invocations, item, trace);
-    }
-    for (const [index, fault] of world.faults.entries())
-      if (isOwn(faultSpans[index]!)) checkFault(hintAt(faultSpans[index]!)!, fault, scenario, trace);
-    for (const [index, { span }] of scenario.expect.entries())
-      if (isOwn(span))
-        expect(hintAt(span)![0]).toBe(expectations[index]!.undecided ? '?' : expectations[index]!.ok ? '✓' : '✗');
-  },
-);
+test.for(
+  catalogueSample(bundledFiles('.scenario.yaml'), ({ path }) =>
+    /(?:-down|flapping|in-doubt|pause).scenario/.test(path),
+  ).map((file) => [idOf(file.path), file] as const),
+)('each hint of %s agrees with its trace', ([, { text, files }]) => {
+  const { scenario, trace, expectations, results, hintAt } = experiment(text, files);
+  const { world, workloadSpans, faultSpans } = scenario;
+  const isOwn = ({ start }: Span): boolean => start < text.length;
+  const spans = [...workloadSpans, ...faultSpans, ...scenario.expect.map(({ span }) => span)];
+  expect(results.map(({ span }) => span)).toEqual(spans.filter(isOwn));
+  for (const [index, item] of world.workload.entries()) {
+    const invocations = invocationsOf(index, world.workload, trace);
+    if (isOwn(workloadSpans[index]!) && invocations)
+      checkRequest(hintAt(workloadSpans[index]!)!, invocations, item, trace);
+  }
+  for (const [index, fault] of world.faults.entries())
+    if (isOwn(faultSpans[index]!)) checkFault(hintAt(faultSpans[index]!)!, fault, scenario, trace);
+  for (const [index, { span }] of scenario.expect.entries())
+    if (isOwn(span))
+      expect(hintAt(span)![0]).toBe(expectations[index]!.undecided ? '?' : expectations[index]!.ok ? '✓' : '✗');
+});
 
 const quorum = (faults: string, value = 'pasta', more = '') => `faultline: 1
 model: quorum-store
