@@ -216,7 +216,10 @@ async function showPassage(page, frame) {
 
 async function showTrace(page, frame) {
   await openFile(page, TRACE_FILE);
-  await frame(await frameWith(page, '.finding'));
+  const view = await frameWith(page, '.finding');
+  // This trace opens as the sequence diagram of its incident.
+  await view.locator('.view-switch button:visible', { hasText: 'Timeline' }).click();
+  await frame(view);
 }
 
 async function showFailover(page, frame) {

@@ -7,7 +7,6 @@ import type { Explanation, Finding, RetryFinding, SpanError } from '../span-repo
 import { presentationOf } from '../span-report/finding-kinds';
 import { runsInOrder } from '../span-report/finding-spans';
 import { isInFocus } from '../span-report/focus';
-import { shortReason } from '../span-report/short-reason';
 import { findingText, verdictWords } from '../span-report/text';
 import { lessonOf } from './finding-lessons';
 import type { Lead } from './incident';
@@ -16,7 +15,6 @@ import { recordedSpans } from './message-spans';
 type Mark = Pick<Lead, 'marked' | 'label'> & Partial<Lead>;
 
 const MAX_WRITE_CHARS = 32;
-const MAX_ERROR_CHARS = 140;
 const NO_ERROR: SpanError = { type: undefined, message: undefined };
 
 export function findingLead(explanation: Explanation, index: number): Lead {
@@ -115,41 +113,15 @@ function retryLabel({ spans: { length }, ok, delivery, queued, isProven, isRerun
   return length === 2 ? `neither ${noun} succeeds` : `none of ${grouped(length)} ${noun}s succeeds`;
 }
 
-/** A bar has one write and a short error. It omits the ID of a message, and the results that the rows of attempts show. */
+/** A bar names one write. It omits the ID of a message, and the results that the rows of attempts show. */
 function briefFinding(whole: Finding): Finding {
   const failure = whole.queued?.failure && { ...whole.queued.failure, error: NO_ERROR };
   const queued = whole.queued && { ...whole.queued, id: undefined, failure };
   const finding = { ...whole, operations: whole.operations?.slice(0, 1), queued };
-  switch (finding.kind) {
-    case 'failure': {
-      const { outerError } = finding;
-      const shortened = outerError && { ...outerError, error: briefError(outerError.error) };
-      return { ...briefError(finding), outerError: shortened };
-    }
-    case 'recorded':
-      return briefError(finding);
-    case 'retry':
-      return {
-        ...finding,
-        callee: finding.attempts[0]!.peer === undefined ? finding.callee : undefined,
-        attempts: [{ peer: undefined, result: 'succeeded', error: NO_ERROR }],
-      };
-    case 'duplicate':
-    case 'late':
-    case 'write':
-    case 'repeated':
-    case 'pool':
-      return finding;
-  }
-}
-
-function briefError<E extends SpanError>(error: E): E {
-  const { message, type, detail } = error;
-  const brief = (text: string | undefined): string | undefined => text && shortReason(text, MAX_ERROR_CHARS);
+  if (finding.kind !== 'retry') return finding;
   return {
-    ...error,
-    type: brief(type),
-    message: brief(message),
-    detail: message === undefined ? brief(detail) : undefined,
+    ...finding,
+    callee: finding.attempts[0]!.peer === undefined ? finding.callee : undefined,
+    attempts: [{ peer: undefined, result: 'succeeded', error: NO_ERROR }],
   };
 }

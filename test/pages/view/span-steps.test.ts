@@ -66,7 +66,8 @@ test('a repetition on the timeline is one step until it is unfolded', async () =
   await expect.poll(counter).toBe('Step 7 of 10');
   await view.show('Sequence diagram');
   await view.page.locator('fl-sequence-view .seq-highlight').first().waitFor();
-  await expect.poll(counter).toBe('Step 7 of 10');
+  // The sequence diagram has its own, fewer steps.
+  await expect.poll(counter).toMatch(/ of [2-6]$/);
   await view.screenshot('span-sequence');
 });
 
@@ -118,6 +119,7 @@ test('a timeout and the late end of its server span have separate marks and step
     localEndpoint: { serviceName: service },
   }));
   view = await stage.open({ spans: JSON.stringify(spans), first: true, width: 924, height: 596 });
+  await view.show('Story');
   await expect.poll(() => markedSteps(5)).toEqual([3, 4]);
   for (const key of ['Home', 'n', 'n']) await view.press(key);
   await expect.poll(counter).toBe('Step 4 of 5');
