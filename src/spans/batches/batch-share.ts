@@ -85,9 +85,12 @@ function forestOf(spans: readonly Span[]): Forest {
 function isSharedBatch({ spans, traces, parent, indexOf }: Forest, index: number): boolean {
   const [span, up] = [spans[index]!, spans[parent[index]!]];
   if (batchSizeOf(span) < 2) return false;
-  const own = linksInto(span, traces).filter(({ trace }) => trace !== span.trace || up !== undefined);
+  const isSend = (target: Span | undefined): boolean => target !== undefined && isEnqueue(target);
+  const own = linksInto(span, traces).filter(
+    ({ trace, id }) => trace !== span.trace || isSend(spans[indexOf(trace, id)]),
+  );
   // Some consumers continue the trace of their first message, and link to the others.
-  if (own.length === 0 && (up === undefined || !isEnqueue(up))) return false;
+  if (own.length === 0 && !isSend(up)) return false;
   if (linksBeyond(span, traces)) return true;
   // One link can stand for all messages that a producer has sent together.
   const senders = own.flatMap(({ trace, id }) => spans[indexOf(trace, id)] ?? []);
