@@ -61,7 +61,7 @@ test('preserves attributes, events, links, status, nanoseconds and log records',
     startTimeUnixNano: timeUnixNano,
     attributes,
     events: [{ timeUnixNano, name: 'exception', attributes }],
-    links: [{ traceId: traceId(2), spanId: '00000000000000cd' }],
+    links: [{ traceId: traceId(2), spanId: '00000000000000cd', attributes }],
     status: { code: 2, message: 'no' },
   };
   const logRecords = [
