@@ -143,7 +143,7 @@ it('keeps each service of a long healthy trace, and folds only calls to stores',
   expect([rows.length, foldedLanes, result]).toEqual([20, [], undefined]);
 });
 
-it('stays legible with 5,000 spans in a finding', () => {
+it('stays legible with 5,000 spans in a finding', { tags: ['slow'] }, () => {
   const failed = (n: number): SpanSketch =>
     call(`op${n % 700}`, 1 + n, 1.5 + n, { failed: true, message: 'no such row' });
   const { calls, result, steps } = pictureOf([ROOT, ...Array.from({ length: 5000 }, (_, n) => failed(n))]);

@@ -66,7 +66,7 @@ async function annotateFirstTrace(workbench: Workbench): Promise<void> {
   await expect.poll(() => live.locator('#execution option:checked').innerText()).toContain('response lost');
   await live.locator('.finding', { hasText: 'done twice' }).first().waitFor();
   await workbench.screenshot('live-first');
-  await live.locator('.view:visible').press('a');
+  await live.locator('fl-sequence-view .scroller').press('a');
   await acceptSaveDialog(workbench.page, /private\/request\.otlp\.jsonl$/);
   const saved = await workbench.webview('fl-note-editor');
   const text = saved.getByRole('textbox', { name: 'Text of the note, in Markdown' });
