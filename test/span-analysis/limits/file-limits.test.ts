@@ -104,7 +104,9 @@ describe('linked traces', () => {
       return file.holesOf(file.traces.find(({ summary }) => summary.trace === FIRST.trace)!.spans);
     };
     expect(holesOf(1000)).toEqual([]);
-    expect(holesOf(1001)).toEqual([ONE_OMITTED.replace('no failed', 'a failed')]);
+    expect(holesOf(1001)).toEqual([
+      'A batch is too large to show with each request, so only 1 of its 1,001 spans is shown. It has its own entry in the list of traces.',
+    ]);
   });
 });
 
