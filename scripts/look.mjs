@@ -24,7 +24,8 @@ const THEMES = {
   'hc-light': 'Default High Contrast Light',
 };
 const MIN_WIDTH_WITH_SIDE_BAR = 1000;
-const DIAGRAM_CONTENT = '.picture .mark, .picture .density, .picture .fold, .picture .span-bar, .system-cover svg';
+const DIAGRAM_CONTENT =
+  '.picture .mark, .picture .density, .picture .fold, .picture .span-bar, .system-cover svg, svg.sequence';
 
 const { values, positionals: files } = parseArgs({
   allowPositionals: true,
