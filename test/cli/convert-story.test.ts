@@ -85,7 +85,7 @@ it('is named by `run` on a recording', async () => {
 });
 
 describe('a response that is 80 ms in transit', () => {
-  async function storyWithSkew(skewUs: number) {
+  async function diagramWithSkew(skewUs: number) {
     const span = (id: string, kind: string, startUs: number, duration: number) => ({
       traceID: 'a1',
       spanID: id,
@@ -99,16 +99,16 @@ describe('a response that is 80 ms in transit', () => {
     const spans = [span('1', 'client', 0, 841_000), span('2', 'server', 1_000 + skewUs, 760_000)];
     const processes = { client: { serviceName: 'page' }, server: { serviceName: 'desk' } };
     const path = file('loans.json', JSON.stringify({ data: [{ traceID: 'a1', spans, processes }] }));
-    return (await faultline('convert', path, '--to', 'mermaid', '--story')).out;
+    return (await faultline('convert', path, '--to', 'mermaid')).out;
   }
 
   it('is delayed if the clocks agree', async () => {
-    expect(await storyWithSkew(0)).toContain('delayed: 80 ms');
+    expect(await diagramWithSkew(0)).toContain('delayed: 80 ms');
   });
 
   it.each([-93_000_000, 93_000_000])('is not called delayed after a correction of %d µs', async (skewUs) => {
-    const story = await storyWithSkew(skewUs);
-    expect(story).toContain('841 ms');
-    expect(story).not.toContain('delayed');
+    const source = await diagramWithSkew(skewUs);
+    expect(source).toContain('841 ms');
+    expect(source).not.toContain('delayed');
   });
 });
