@@ -1,10 +1,9 @@
 /** Builds the diagram of received traces, in a form that can be sent to the extension host. */
 import { runToEnd } from '../base/job';
 import { packExplained } from '../span-analysis/packed';
-import type { SharedWordings } from '../span-analysis/packed';
 import { sharedCopy } from '../sharing/shared-copy';
 import { sharedExplanationOf } from '../trace/shared-trace';
-import type { Together } from '../trace/span-report/together';
+import type { TogetherStatements } from '../trace/span-report/together';
 import { mapSpans } from '../formats/spans/map';
 import type { MapOptions } from '../formats/spans/map';
 import { mapTogether } from '../formats/spans/together/map-together';
@@ -24,12 +23,16 @@ export function snapshotOf(spans: readonly Span[], options: MapOptions, inputHol
   );
 }
 
-export function togetherSnapshotOf(traces: readonly ListedTrace[], inputHoles: readonly string[]): LiveSnapshot {
+/** `others` are all received traces. */
+export function togetherSnapshotOf(
+  traces: readonly ListedTrace[],
+  others: readonly ListedTrace[],
+  inputHoles: readonly string[],
+): LiveSnapshot {
   const spans = traces.flatMap((trace) => trace.spans);
-  return mappedSnapshot(spans, inputHoles, (builder, holes) => {
-    runToEnd(mapTogether(traces, builder, { ...holes, others: [] }));
-    return [];
-  });
+  return mappedSnapshot(spans, inputHoles, (builder, holes) =>
+    runToEnd(mapTogether(traces, builder, { ...holes, others })),
+  );
 }
 
 /** `map` adds the events, and returns the notes for the user. */
@@ -52,16 +55,16 @@ function mappedSnapshot(
       : {
           explained: packExplained(
             { ...explained, explanation: { ...explained.explanation, isLive: true } },
-            sharedWordingsOf(builder.trace),
+            sharedStatementsOf(builder.trace),
           ),
         }),
   };
 }
 
-function sharedWordingsOf(trace: Trace): SharedWordings | undefined {
+function sharedStatementsOf(trace: Trace): TogetherStatements | undefined {
   if (explainedOf(trace)?.explanation.together === undefined) return undefined;
-  const wording = (quoted?: 'texts'): Together => sharedExplanationOf(sharedCopy(trace, quoted))!.together!;
-  return { unquoted: wording(), quoted: wording('texts') };
+  const { lead, facts } = sharedExplanationOf(sharedCopy(trace))!.together!;
+  return { lead, facts };
 }
 
 type Columns = Omit<LiveSnapshot, 'notes' | 'holes' | 'recordedHoles' | 'explained'>;

@@ -23,6 +23,7 @@ import { sharedError } from './shared-errors';
 import type { SharedHoles } from './shared-holes';
 import { peerNameForms } from './shared-lanes';
 import type { SharedNames } from './shared-names';
+import { sharedIdentifier, sharedTogether } from './shared-together';
 import { sharedMessagesOf } from './shared-messages';
 import type { SharedMessages } from './shared-messages';
 import type { MessageRepeat } from '../trace/queues/queue-message';
@@ -97,7 +98,8 @@ export function sharedSpansOf(
     statementLabel: names.statementLabel,
     omitsTexts: quoter.omittedCount() > 0,
   };
-  const together = explained.sharedTogether?.(plain);
+  const statements = explained.sharedStatements?.(plain) ?? { lead: undefined, facts: [] };
+  const together = original.together && sharedTogether(original.together, statements, plain, names, quoter);
   const explanation = together === undefined ? plain : { ...plain, together };
   return {
     explained: { explanation, detail, ...(explained.idOf && { idOf }) },
@@ -106,6 +108,7 @@ export function sharedSpansOf(
       for (const finding of focused.findings) sharedFinding(finding, context);
       for (const [span, n] of original.errorOfSpan.entries()) if (n >= 0 && isInFocus(focused, span)) errorLineOf(span);
       if (focused.findings.includes(original.findings[0]!)) names.quoteStatement();
+      if (original.together?.identifier) sharedIdentifier(original.together.identifier, names, quoter);
       context.messages.visit((span) => isInFocus(focused, span));
       names.visit([...original.spans.name.keys()].filter((span) => isInFocus(focused, span)));
     },

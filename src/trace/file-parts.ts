@@ -77,12 +77,12 @@ export function executionInPart(trace: Trace, reference: string, preferred: numb
   return executions.some(({ number }) => number === preferred) ? preferred : first;
 }
 
-/** Omits the notes on the other parts of a trace's file. A note whose part is missing stays. */
-export function withoutOtherParts<Note extends { readonly part?: string }>(
+/** Omits the notes on the other parts of a trace's file. A note whose part is missing stays, as does one whose span is here too. */
+export function withoutOtherParts<Note extends { readonly part?: string; readonly event?: number }>(
   notes: readonly Note[],
   trace: Trace,
 ): Note[] {
-  return notes.filter(({ part }) => relationTo(trace, part) !== 'other');
+  return notes.filter(({ part, event = -1 }) => event >= 0 || relationTo(trace, part) !== 'other');
 }
 
 /** A note on the diagram of several requests. `part` is the reference to that diagram, and `pin` its place there. */
@@ -94,14 +94,19 @@ export interface TogetherNote {
 
 /** Returns the notes on the other diagrams of several requests that have a request of this trace, if there are any. */
 export function togetherNotesOf(
-  notes: readonly { readonly part?: string; readonly pin?: string; readonly text?: string | undefined }[],
+  notes: readonly {
+    readonly part?: string;
+    readonly pin?: string;
+    readonly text?: string | undefined;
+    readonly event?: number;
+  }[],
   trace: Trace,
 ): TogetherNote[] | undefined {
   const own = tracesOfReference(referenceOf(trace));
-  const found = notes.flatMap(({ part = '', pin, text = '' }) => {
+  const found = notes.flatMap(({ part = '', pin, text = '', event = -1 }) => {
     const traces = tracesOfReference(part);
     const isShared = traces.length > 1 && traces.some((id) => own.includes(id));
-    return isShared && relationTo(trace, part) === 'other' ? { part, pin, text } : [];
+    return isShared && event < 0 && relationTo(trace, part) === 'other' ? { part, pin, text } : [];
   });
   return found.length === 0 ? undefined : found;
 }

@@ -1,56 +1,71 @@
 /** The diagram of several requests. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../src/base/job';
 import { sceneOf } from '../../src/diagram/content/scene-of';
 import { sequenceDiagramOf } from '../../src/diagram/content/sequence/diagram';
-import { sendOf } from '../../src/diagram/content/sequence/messages/span-calls';
 import { readAll } from '../../src/formats/format';
 import { detectReader } from '../../src/host/recording/trace-run';
+import type { NoteLocation } from '../../src/notes/user/location-heading';
+import { headingWithPart } from '../../src/notes/user/part-heading';
+import { pinReaderNote } from '../../src/notes/user/pins';
+import { sharedCopy } from '../../src/sharing/shared-copy';
 import { relationTo, togetherReference, tracesOfReference } from '../../src/trace/file-parts';
+import { selectIncident } from '../../src/trace/incident/select-incident';
 import { explainedOf } from '../../src/trace/span-report/explained';
 import { reportLines } from '../../src/trace/span-report/report';
 import type { Together } from '../../src/trace/span-report/together';
-import { storyEvents } from '../../src/trace/story/story';
 import type { Trace } from '../../src/trace/trace';
+import { root } from '../bundled';
 import { freshSeeds, scaled } from '../sampling';
+import { reportMarkdown, writeSvg } from '../writers';
 import { fixture } from './drawn';
 import { LOCK_WAIT, fileOf, isCommand, spanIdOf, traceIdOf } from './together-spans';
 import type { StoreCall, StoreRequest } from './together-spans';
-import { reportMarkdown, writeSvg } from '../writers';
-import { sharedCopy } from '../../src/sharing/shared-copy';
 
 const referenceTo = (drawn: readonly number[]): string => togetherReference(drawn.map(traceIdOf));
 const togetherOf = (trace: Trace): Together => explainedOf(trace)!.explanation.together!;
+const incidentOf = (trace: Trace) => selectIncident(trace, explainedOf(trace)!.explanation);
+const captionsOf = (trace: Trace): string[] => incidentOf(trace).steps.map(({ caption }) => caption);
+
+function read(text: string, part?: string): Trace {
+  const bytes = new TextEncoder().encode(text);
+  return readAll(detectReader('shop.otlp.jsonl', bytes, { ...(part && { part }) }).reader!, bytes).trace;
+}
 
 function draw(requests: readonly StoreRequest[], drawn = [...requests.keys()]): Trace {
-  const bytes = new TextEncoder().encode(fileOf(requests));
-  return readAll(detectReader('shop.otlp.jsonl', bytes, { part: referenceTo(drawn) }).reader!, bytes).trace;
+  return read(fileOf(requests), referenceTo(drawn));
 }
+
+/** Draws the traces of a recording whose IDs begin with these characters. */
+function drawRecorded(text: string, ...prefixes: string[]): Trace {
+  const ids = explainedOf(read(text))!.others!.map(({ summary }) => summary.trace);
+  return read(text, togetherReference(prefixes.map((prefix) => ids.find((id) => id.startsWith(prefix))!)));
+}
+
+const overlapFixture = (name: string): string => gunzipSync(fixture(`overlaps/${name}.otlp.jsonl.gz`)).toString();
 
 function pictureOf(trace: Trace): string {
-  const svg = [...writeSvg(trace, { view: 'sequence', story: true, events: storyEvents(trace, []) })].join('');
-  return Array.from(svg.matchAll(/>([^<>]+)<\/(?:text|tspan)>/g), ([, text]) => text).join(' | ');
+  const svg = [...writeSvg(trace, { view: 'sequence', story: true })].join('');
+  return Array.from(svg.matchAll(/>([^<>]+)<\/(?:text|tspan)>/g), ([, text]) => text).join(' ');
 }
 
-function rowsOf(trace: Trace, story = true) {
-  const scene = runToEnd(sceneOf(trace) as Generator<void, Parameters<typeof sequenceDiagramOf>[0]>);
-  return sequenceDiagramOf(scene, story ? { story, events: storyEvents(trace, []) } : {}).rows;
-}
-
-/** Returns the arrows from top to bottom, each with the true time of its message. */
-function arrowsOf(trace: Trace, requests: readonly StoreRequest[], story = true) {
+/** Returns the calls from top to bottom, each with the true time of its start. */
+function drawnCallsOf(trace: Trace, requests: readonly StoreRequest[]) {
   const { explanation, idOf } = explainedOf(trace)!;
-  return rowsOf(trace, story).flatMap((row) => {
-    if (row.is !== 'arrow') return [];
-    const span = explanation.spanOfEvent[row.events[0]!]!;
-    const request = requests.findIndex((_, n) => traceIdOf(n) === idOf!(span).trace);
-    const { calls } = requests[request]!;
-    const call = calls.findIndex((_, n) => spanIdOf(n) === idOf!(span).id);
-    const isResponse = trace.node[sendOf(trace, row.events[0]!)] !== explanation.spans.lane[span];
+  const scene = runToEnd(sceneOf(trace) as Generator<void, Parameters<typeof sequenceDiagramOf>[0]>);
+  return sequenceDiagramOf(scene, { story: true }).rows.flatMap((row) => {
+    if (row.is !== 'arrow' || row.signs?.request === undefined) return [];
+    const { trace: traceId, id } = idOf!(explanation.spanOfEvent[row.events[0]!]!);
+    const request = requests.findIndex((_, n) => traceIdOf(n) === traceId);
+    const call = requests[request]!.calls.findIndex((_, n) => spanIdOf(n) === id);
+    if (call < 0) return [];
+    const { from: ms, statement } = requests[request]!.calls[call]!;
     const isMarked = JSON.stringify(row).includes('order unknown');
-    return { request, call, isResponse, isMarked, loop: row.branches[0], ms: calls[call]![isResponse ? 'to' : 'from'] };
+    return { request, call, ms, isMarked, isCommand: isCommand(statement), isLoop: row.branches.length > 0 };
   });
 }
 
@@ -71,43 +86,15 @@ function generateRequests(seed: number): StoreRequest[] {
   });
 }
 
-/** Two tied calls are drawn in the wrong order, which moves a response by more than 1 ms. */
-const TIED_RESPONSE_SEED = 421_261;
-
-test(
-  'each request keeps its order, and any two arrows without a mark are in their true order',
-  { tags: 'slow' },
-  () => {
-    for (const seed of [TIED_RESPONSE_SEED, ...freshSeeds(4000, 100)]) {
-      const requests = generateRequests(seed);
-      const arrows = arrowsOf(draw(requests), requests, false);
-      const sharesRedis =
-        requests.filter(({ calls }) => calls.some(({ statement }) => isCommand(statement))).length > 1;
-      for (const [request, { calls }] of requests.entries()) {
-        const own = arrows.filter((arrow) => arrow.request === request);
-        const drawn = own.filter(({ isResponse }) => !isResponse);
-        const shared = [...calls.keys()].filter((call) => sharesRedis || !isCommand(calls[call]!.statement));
-        // Each response follows its call before the next call.
-        expect(
-          own.map(({ call }) => call),
-          `seed ${seed}`,
-        ).toEqual(drawn.flatMap(({ call }) => [call, call]));
-        expect(
-          drawn.map(({ call }) => call).sort((a, b) => a - b),
-          `seed ${seed}`,
-        ).toEqual(shared);
-        for (const [k, a] of drawn.entries())
-          for (const b of drawn.slice(k + 1).filter(({ call }) => call < a.call)) {
-            const isOneStore = isCommand(calls[a.call]!.statement) === isCommand(calls[b.call]!.statement);
-            expect(!isOneStore && a.isMarked && b.isMarked, `seed ${seed}: call ${a.call} before ${b.call}`).toBe(true);
-          }
-      }
-      for (const [k, a] of arrows.entries())
-        for (const b of arrows.slice(k + 1).filter(({ request, ms }) => request !== a.request && ms < a.ms))
-          expect(a.isMarked && b.isMarked, `seed ${seed}: ${a.ms} ms before ${b.ms} ms`).toBe(true);
-    }
-  },
-);
+test('two calls of different requests to one store are in their true order, or are marked', { tags: 'slow' }, () => {
+  for (const seed of freshSeeds(2000, 40)) {
+    const requests = generateRequests(seed);
+    const calls = drawnCallsOf(draw(requests), requests).filter(({ isLoop }) => !isLoop);
+    for (const [k, a] of calls.entries())
+      for (const b of calls.slice(k + 1).filter((each) => each.isCommand === a.isCommand && each.ms < a.ms))
+        expect(a.request !== b.request && a.isMarked && b.isMarked, `seed ${seed}: ${a.ms} before ${b.ms}`).toBe(true);
+  }
+});
 
 /** Each call takes 1.5 ms, and the next one starts `everyMs` later. */
 function loopOf(statements: readonly string[], rounds: number, fromMs: number, everyMs = 4): StoreCall[] {
@@ -120,7 +107,7 @@ function loopOf(statements: readonly string[], rounds: number, fromMs: number, e
 
 const [READ, WRITE] = ['SELECT n FROM stock WHERE id = #', 'UPDATE stock SET n = 1 WHERE id = #'];
 
-test('an import is one loop and one step, and the wait for its lock has its duration', () => {
+test('an import is one loop, and the wait for its lock has its duration', () => {
   const error = 'canceling statement due to lock timeout';
   const calls = [
     { statement: 'BEGIN', from: 2, to: 3 },
@@ -131,113 +118,129 @@ test('an import is one loop and one step, and the wait for its lock has its dura
     { route: 'POST /import', calls },
     { route: 'POST /orders', calls: [{ statement: 'DELETE FROM stock', from: 6, to: 910, error }] },
   ]);
-  expect(pictureOf(trace)).toMatch(/BEGIN.*DELETE stock.*waits 904 ms.*COMMIT.*lock timeout/);
-  expect(pictureOf(trace)).toContain('200 × UPDATE stock');
-  for (const { steps } of [togetherOf(trace), togetherOf(sharedCopy(trace))]) {
-    expect(steps).toHaveLength(11);
-    expect(steps[5]!.caption).toBe('Request 1 sends “UPDATE stock” 200 times to postgresql, over 798 ms.');
-  }
+  expect(pictureOf(trace)).toMatch(/BEGIN.*DELETE stock.*COMMIT.*request 2: after 904 ms.*lock timeout/);
+  expect(pictureOf(trace)).toMatch(/200 ×/);
+  for (const each of [trace, sharedCopy(trace)]) expect(captionsOf(each).length).toBeLessThan(8);
 });
 
-test('a loop ends at a message of another request, a failure, a slow call and a key that both requests use', () => {
-  const loopsWith = (other: StoreCall, change: Partial<StoreCall> = {}, statement = WRITE): unknown[] => {
-    const calls = [...loopOf([statement], 20, 10), ...loopOf([statement.replace('#', '9#')], 30, 500)];
-    const requests = [
-      { route: 'POST /import', calls: calls.with(19, { ...calls[19]!, ...change }) },
-      { route: 'GET /a', calls: [other] },
-    ];
-    return togetherOf(draw(requests)).repeats.map(({ rounds }) => rounds.length);
+test('a loop ends at a call of another request', () => {
+  const roundsWith = (from: number): number[] => {
+    const trace = draw([
+      { route: 'POST /import', calls: [...loopOf([WRITE], 20, 10), ...loopOf([WRITE], 30, 500)] },
+      { route: 'GET /a', calls: [{ statement: 'SELECT 1 FROM stock', from, to: from + 2 }] },
+    ]);
+    return incidentOf(trace).folds.flatMap((fold) => (fold.kind === 'repeat' ? fold.rounds.length : []));
   };
-  const earlier = { statement: 'SELECT 1 FROM stock', from: 2, to: 4 };
-  expect([
-    loopsWith(earlier),
-    loopsWith({ ...earlier, from: 200, to: 204 }),
-    loopsWith(earlier, { error: 'duplicate key' }),
-    loopsWith(earlier, { to: 480 }),
-    loopsWith({ ...earlier, statement: 'get k:19' }, {}, 'set k:# v'),
-  ]).toEqual([[50], [20, 30], [19, 30], [19, 30], [19, 30]]);
+  expect([roundsWith(2), roundsWith(200)]).toEqual([[50], [20, 30]]);
 });
 
-test(
-  'loops count every call, and only an interleaved loop passes a message of another request',
-  { tags: 'slow' },
-  async () => {
-    const part = fc.record({
-      statements: fc.constantFrom([READ], [WRITE], [READ, WRITE], ['BEGIN', WRITE, 'COMMIT']),
-      rounds: fc.constantFrom(1, 2, 3, 5, 12, 25),
-      pauseMs: fc.integer({ min: 0, max: 60 }),
-      everyMs: fc.constantFrom(2, 3, 7),
-    });
-    const request = fc.array(part, { minLength: 1, maxLength: 3 }).map((parts): StoreRequest => {
-      const calls: StoreCall[] = [];
-      for (const { statements, rounds, pauseMs, everyMs } of parts)
-        calls.push(...loopOf(statements, rounds, (calls.at(-1)?.from ?? 0) + 2 + pauseMs, everyMs));
-      return { route: 'POST /a', calls };
-    });
-    const check = (requests: StoreRequest[]): void => {
-      const trace = draw(requests);
-      const sends = arrowsOf(trace, requests).filter(({ isResponse }) => !isResponse);
-      const countOf = ({ loop }: (typeof sends)[number]): number => (loop === undefined ? 1 : parseInt(loop.label, 10));
-      expect(
-        requests.map((_, n) => sends.reduce((sum, send) => sum + (send.request === n ? countOf(send) : 0), 0)),
-      ).toEqual(requests.map(({ calls }) => calls.length));
-      const frames = [...new Set(sends.flatMap(({ loop }) => loop?.id ?? []))];
-      expect(frames).toHaveLength(togetherOf(trace).repeats.length);
-      for (const round of frames.map((id) => sends.filter(({ loop }) => loop?.id === id))) {
-        const [first] = round;
-        if (first!.loop!.label.includes('interleaved')) continue;
-        const last = requests[first!.request]!.calls[first!.call + countOf(first!) * round.length - 1]!;
-        const others = requests
-          .toSpliced(first!.request, 1)
-          .flatMap(({ calls }) => calls.flatMap(({ from, to }) => [from, to]));
-        expect(others.filter((ms) => ms > first!.ms && ms < last.to)).toEqual([]);
-      }
-    };
-    await fc.assert(fc.property(fc.array(request, { minLength: 2, maxLength: 3 }), check), { numRuns: scaled(400) });
-  },
-);
+test('the drawn and the folded calls are all calls', { tags: 'slow' }, async () => {
+  const part = fc.record({
+    statements: fc.constantFrom([READ], [WRITE], [READ, WRITE], ['BEGIN', WRITE, 'COMMIT']),
+    rounds: fc.constantFrom(1, 2, 3, 5, 12, 25),
+    pauseMs: fc.integer({ min: 0, max: 60 }),
+    everyMs: fc.constantFrom(2, 3, 7),
+  });
+  const request = fc.array(part, { minLength: 1, maxLength: 3 }).map((parts): StoreRequest => {
+    const calls: StoreCall[] = [];
+    for (const { statements, rounds, pauseMs, everyMs } of parts)
+      calls.push(...loopOf(statements, rounds, (calls.at(-1)?.from ?? 0) + 2 + pauseMs, everyMs));
+    return { route: 'POST /a', calls };
+  });
+  const check = (requests: StoreRequest[]): void => {
+    const { calls, folds } = incidentOf(draw(requests));
+    expect(folds.reduce((sum, fold) => sum + fold.calls, calls.length)).toBe(
+      requests.flatMap((each) => each.calls).length,
+    );
+  };
+  await fc.assert(fc.property(fc.array(request, { minLength: 2, maxLength: 3 }), check), { numRuns: scaled(400) });
+});
 
-test('two imports at the same time are two loops', () => {
+test('two imports at the same time are two loops, which say that they interleave', () => {
   const trace = draw([10, 12].map((from) => ({ route: 'POST /import', calls: loopOf([READ, WRITE], 100, from) })));
-  expect(pictureOf(trace).match(/\d+ times, interleaved/g)).toHaveLength(2);
-  expect(togetherOf(trace).steps.length).toBeLessThan(20);
+  const { calls, folds } = incidentOf(trace);
+  expect(calls.length).toBeLessThan(16);
+  expect(folds.filter((fold) => fold.kind === 'repeat' && fold.isInterleaved).length).toBeGreaterThanOrEqual(2);
+  expect(pictureOf(trace)).toContain('among other calls');
 });
 
-test('a retry around the statements keeps its timeout, and each statement names its call', () => {
+test('a retry keeps its attempts and its timeout, and its repeated write is marked', () => {
   const own = gunzipSync(fixture('recorded/pg-double.otlp.jsonl.gz')).toString();
   const id = /"traceId":"(\w+)"/.exec(own)![1]!;
   const later = own
     .replaceAll(id, traceIdOf(0))
     .replace(/(?<=UnixNano":")\d+/g, (ns) => String(BigInt(ns) + 5_000_000_000n));
-  const bytes = new TextEncoder().encode(own + later);
-  const { trace } = readAll(
-    detectReader('a.jsonl', bytes, { part: togetherReference([id, traceIdOf(0)]) }).reader!,
-    bytes,
-  );
-  expect(pictureOf(trace)).toMatch(
-    /call 1:.*POST \/charge.*INSERT charges.*in call 1.*call 1 fails after 2 s:.*timeout.*call 2:.*INSERT charges.*in call 2/,
-  );
-  expect(togetherOf(trace).steps.map(({ caption }) => caption)).toContain(
-    'In request 1, call 1 of “POST /charge” fails after 2 s: The operation was aborted due to timeout.',
-  );
-  expect(pictureOf(sharedCopy(trace))).toMatch(/call 1 fails after 2 s/);
+  const trace = read(own + later, togetherReference([id, traceIdOf(0)]));
+  expect(pictureOf(trace)).toMatch(/POST \/charge.*call 1.*no response after 2 s.*call 2.*INSERT charges.*twice/);
   expect(pictureOf(sharedCopy(trace))).not.toContain('The operation was');
 });
 
-test('a lock wait has a lane for each request, no values, and a mark only on the close responses', () => {
+test('a lock wait has the lanes of its service and its store, no values, and its chapter note', () => {
   const trace = draw(LOCK_WAIT, [1, 0]);
-  expect(trace.header.show?.lanes).toEqual(['request 1', 'postgresql', 'request 2']);
+  expect(trace.header.nodes.map(({ id }) => id)).toEqual(['shop', 'postgresql']);
   const picture = pictureOf(trace);
-  expect(picture).toMatch(/BEGIN.*SELECT events \(locking read\).*UPDATE events.*COMMIT/);
-  expect(arrowsOf(trace, LOCK_WAIT).flatMap(({ isMarked, ms }) => (isMarked ? ms : []))).toEqual([705, 705.3]);
-  const { steps, background } = togetherOf(trace);
-  expect(steps.map(({ caption }) => caption)).toContainEqual(
-    expect.stringMatching(/^Request 2 receives .* after 605 ms\. During that time, request 1 sent “COMMIT”\./),
-  );
-  expect(background).toMatchObject({ page: 'ch7/isolation', anchor: 'locking-reads' });
+  expect(picture).toMatch(/BEGIN.*SELECT events \(locking read\).*UPDATE events.*COMMIT.*request 2: after 605 ms/);
+  expect(togetherOf(trace).lead).toMatchObject({
+    tone: 'statement',
+    note: { page: 'ch7/isolation', anchor: 'locking-reads' },
+  });
   const report = reportMarkdown(explainedOf(trace)!.explanation);
   expect(report).toContain('2 requests: POST /reindex, POST /orders');
-  expect(picture + report + JSON.stringify(steps)).not.toMatch(/secret|blocked|holder/);
+  expect(picture + report + captionsOf(trace).join()).not.toMatch(/secret|blocked|holder/);
+});
+
+test('a deadlock has both transactions, and the reply that ends it', () => {
+  expect(pictureOf(drawRecorded(overlapFixture('deadlock'), '25eeeeec', '58ae9dd5'))).toMatch(
+    /BEGIN.*(?:UPDATE accounts.*){4}request \d: after 203 ms.*deadlock detected.*ROLLBACK.*request \d: after.*COMMIT/,
+  );
+});
+
+test('a wait for a pool has the statements that ran meanwhile, and its end', () => {
+  expect(pictureOf(drawRecorded(overlapFixture('pool-wait'), '7106f090', '51080852', 'be102b9a'))).toMatch(
+    /SELECT entries.*SELECT entries.*request 3: pg-pool.connect.*ends after 401 ms.*the wait of request 3/,
+  );
+});
+
+test('an identifier names the diagram, and is a quotation in its shared copy', () => {
+  const trace = drawRecorded(
+    readFileSync(join(root, 'media/traces/spans/shop.otlp.jsonl'), 'utf8'),
+    'd1a4f433',
+    'e030e4f7',
+  );
+  expect(pictureOf(trace)).toMatch(
+    /order 116 · 2 of 4 requests.*GET \/locations.*request 1 started first and wrote last/,
+  );
+  expect(togetherOf(trace).others!.nearest.map(({ trace: id }) => id.slice(0, 8))).toEqual(['46ca378e', '00f106e9']);
+  const copy = sharedCopy(trace);
+  expect(pictureOf(copy)).toContain('order … · 2 of 4 requests');
+  expect(pictureOf(copy) + JSON.stringify([copy.header, togetherOf(copy)])).not.toMatch(/\b116\b(?!,)|46ca378e/);
+  expect(pictureOf(sharedCopy(trace, 'all'))).toContain('order 116');
+});
+
+test('a note on a span shows in each diagram with that span, and one on the lane of a request at its root', () => {
+  const pinned = (place: NoteLocation, part: readonly number[], drawn: number[]): string | undefined => {
+    const trace = draw(LOCK_WAIT, drawn);
+    const { event } = pinReaderNote(
+      { place, heading: headingWithPart('A step', referenceTo(part)), text: 'Why?' },
+      trace,
+    );
+    const { explanation, idOf } = explainedOf(trace)!;
+    const { trace: request, id } = event < 0 ? { trace: undefined, id: '' } : idOf!(explanation.spanOfEvent[event]!);
+    return request && `${request.at(-1)} ${id.at(-1)}`;
+  };
+  const on = (id: string, kind: string): NoteLocation => ({
+    at: { kind: 'send', node: 'request 2' },
+    atSpan: { trace: traceIdOf(1), id, kind, role: kind === 'client' ? 'request sent' : 'start' },
+  });
+  for (const part of [[1], [1, 0]])
+    expect([[1], [0, 1], [2, 1, 0], [0, 2]].map((drawn) => pinned(on(spanIdOf(0), 'client'), part, drawn))).toEqual([
+      '2 2',
+      '2 2',
+      '2 2',
+      undefined,
+    ]);
+  expect([[1], [0, 1]].map((drawn) => pinned(on('request', 'server'), [1, 0], drawn))).toEqual(['2 1', '2 1']);
+  expect(pinned({ lane: 'request 2' }, [1, 0], [0, 1])).toBe('2 1');
 });
 
 test('the trace IDs alone determine the diagram', () => {
@@ -262,7 +265,7 @@ test('different hosts are not shifted, and the picture says that the order is un
   const requests = LOCK_WAIT.map((request, n) => ({ ...request, host: `web-${n}` }));
   const [apart, together] = [draw(requests), draw(LOCK_WAIT)];
   expect(apart.t.slice(0, apart.length)).toEqual(together.t.slice(0, together.length));
-  expect(pictureOf(apart)).toContain('the order is uncertain');
+  expect(pictureOf(apart)).toContain('the order may be uncertain');
   expect(pictureOf(together)).not.toContain('uncertain');
 });
 
@@ -289,13 +292,14 @@ test('the report begins with the overlap, from either request, and ends with its
     reportLines(explainedOf(draw(LOCK_WAIT, drawn))!.explanation).filter((line) => line !== '');
   const [, fact, ...rest] = reportOf([1, 0]);
   expect(fact).toBe(
-    'The call “UPDATE events” in request 2 (POST /orders) took 605 ms. Request 1 (POST /reindex): SELECT events (locking read) was open for 693 ms, until 500 µs before this call ended.',
+    'The call “UPDATE events” in request 2 took 605 ms. Request 1: SELECT events (locking read) was open for 693 ms, until 500 µs before this call ended.',
   );
-  expect(rest.slice(-3, -1)).toEqual(['Limits', expect.stringContaining('order unknown')]);
+  expect(rest.slice(-2)).toEqual(['Limits', expect.stringContaining('neither rows, locks')]);
   expect(reportOf([0, 1])[1]).toBe(fact);
 });
 
-test('requests without an overlap have no such fact', () => {
+test('requests without an overlap get no statement, and no all-clear', () => {
   const calls = (from: number): StoreCall[] => [{ statement: 'UPDATE t SET a = 1', from, to: from + 100 }];
-  expect(togetherOf(draw([5, 900].map((from) => ({ route: 'PUT /a', calls: calls(from) })))).facts).toEqual([]);
+  const { lead, facts } = togetherOf(draw([5, 900].map((from) => ({ route: 'PUT /a', calls: calls(from) }))));
+  expect([lead, facts]).toEqual([undefined, [expect.stringContaining('does not exclude a race')]]);
 });

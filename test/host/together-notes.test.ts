@@ -28,44 +28,60 @@ async function settled<T>(action: T | Promise<T>): Promise<T> {
   return result;
 }
 
-test('a note and a link belong to the same requests, and the note stays if a trace is missing', async () => {
+async function openPair() {
   const opened = (window = new FakeWindow(extension, { hasFolder: true, hasAutoSave: false }));
   onTestFinished(() => opened.close());
   window.settings.set('notes.author', 'Anna');
   await settled(window.disk.write(FILE, fileOf(LOCK_WAIT)));
   await settled(window.execute('vscode.openWith', FILE, RECORDING));
   await show(PAIR);
+}
+
+const notesFile = () => [...window.disk.files].find(([path]) => path.endsWith('.notes.md'))?.[1];
+
+test('a note on a span follows that span, a link keeps its requests, and the note stays if its trace is missing', async () => {
+  await openPair();
   await settled(window.execute('faultline.addNote', { event: 5, text: 'The lock' }));
-  const notesFile = () => [...window.disk.files].find(([path]) => path.endsWith('.notes.md'))?.[1];
   const written = notesFile();
-  expect(written).toContain(`(in trace “${PAIR[0]}” with ${PAIR[1]})`);
+  expect(written).toContain(`(in trace “${PAIR[1]}”)`);
   expect(written).toMatch(/^# Notes on \[shop[.\w]*\]\(/);
   const link = (await settled(window.execute('faultline.copyLink', { event: 5 }))) as string;
   const fragment = /#(span=[^\s)]+)/.exec(link)![1]!;
   expect(parseRunLocation(fragment)).toMatchObject({ place: { kind: 'span' }, part: togetherReference(PAIR) });
 
-  expect(page().togetherNotes).toBeUndefined();
+  const eventsWith = async (...requests: number[]) => {
+    await show(requests.map(traceIdOf));
+    return page().notes.map(({ event }) => event);
+  };
+  expect([await eventsWith(0), await eventsWith(2, 0, 1), await eventsWith(1, 2), await eventsWith(1)]).toEqual([
+    [5],
+    [5],
+    [],
+    [],
+  ]);
+  await settled(page().send({ type: 'openLink', href: `shop.otlp.jsonl#${fragment}`, base: '' }));
+  expect(page().notes).toMatchObject([{ text: 'The lock', event: 5 }]);
+
+  await settled(window.disk.write(FILE, fileOf(LOCK_WAIT).split('\n')[1]!));
+  expect(page().notes).toMatchObject([{ text: 'The lock', event: -1, was: expect.stringContaining(PAIR[1]!) }]);
+  expect(notesFile()).toBe(written);
+});
+
+test('a note on the whole diagram is listed beside each of its requests', async () => {
+  await openPair();
+  await settled(window.execute('faultline.addNoteToWhole', { text: 'The lock' }));
+  expect(notesFile()).toContain(`(in trace “${PAIR[0]}” with ${PAIR[1]})`);
   await show([traceIdOf(2)]);
   expect(page().togetherNotes).toBeUndefined();
   for (const trace of PAIR) {
     await show([trace]);
-    expect(page().notes).toEqual([]);
-    expect(page().togetherNotes).toEqual([
-      { part: togetherReference(PAIR), pin: expect.any(String), text: 'The lock' },
+    expect([page().notes, page().togetherNotes]).toMatchObject([
+      [],
+      [{ part: togetherReference(PAIR), text: 'The lock' }],
     ]);
-    page().step = 0;
     await settled(page().send({ type: 'showTogetherNote', note: page().togetherNotes![0]! }));
-    expect([page().notes.length, page().step]).toEqual([1, 5]);
+    expect(page().notes).toHaveLength(1);
   }
-  await show([PAIR[0]!]);
-  await settled(page().send({ type: 'openLink', href: `shop.otlp.jsonl#${fragment}`, base: '' }));
-  expect(page().notes).toMatchObject([{ text: 'The lock', event: 5 }]);
-  await show(PAIR.toReversed());
-  expect(page().notes).toMatchObject([{ text: 'The lock', event: 5 }]);
-
-  await settled(window.disk.write(FILE, fileOf(LOCK_WAIT.slice(0, 1))));
-  expect(page().notes).toMatchObject([{ text: 'The lock', event: -1, was: expect.stringContaining(' with ') }]);
-  expect(notesFile()).toBe(written);
 });
 
 test.each(['', 'private/'])('an inserted picture of %sshop has no values, and outlasts a trace', async (folder) => {
@@ -87,7 +103,7 @@ test.each(['', 'private/'])('an inserted picture of %sshop has no values, and ou
   await settled(window.execute('faultline.insertRecording'));
   const picture = () => [...window.disk.files].find(([path]) => path.endsWith('.svg'))![1];
   const [svg, { text }] = [picture(), await settled(window.documents.open(notes!))];
-  expect(svg).toMatch(/UPDATE events[^]*order unknown/);
+  expect(svg).toMatch(/UPDATE events[^]*after 605 ms/);
   expect(text).toContain('request 2: shop POST /orders');
   expect(svg + text).not.toContain('secret');
   expect((svg + text).includes('shop.otlp')).toBe(folder === '');

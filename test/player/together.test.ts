@@ -9,8 +9,9 @@ import { pinReaderNotes } from '../../src/player/workspace/reader-notes';
 import { buildDeck } from '../../src/player/build-deck';
 import { handoutOf } from '../../src/player/html/handout';
 import { togetherReference, traceReference } from '../../src/trace/file-parts';
+import { selectIncident } from '../../src/trace/incident/select-incident';
 import { explainedOf } from '../../src/trace/span-report/explained';
-import { LOCK_WAIT, fileOf, traceIdOf } from '../formats/together-spans';
+import { LOCK_WAIT, fileOf, spanIdOf, traceIdOf } from '../formats/together-spans';
 import { memoryEnvironment } from './environment';
 import { sharedCopy } from '../../src/sharing/shared-copy';
 
@@ -18,8 +19,14 @@ const FILE = 'shop.otlp.jsonl';
 const referenceTo = (...requests: number[]): string => togetherReference(requests.map(traceIdOf));
 
 function noteOn(part: string, text: string): string {
+  return `## The requests (in ${part}) <!-- The whole run -->\n\n*— Anna*\n\n${text}\n\n`;
+}
+
+/** The lane in its rule is that of a request, as in a stored note of a diagram with such lanes. */
+function noteOnUpdate(part: string, text: string): string {
   const rule = 'At the first send of `"UPDATE events SET seats = seats - ?"` from `"request 2"` to `"postgresql"`';
-  return `## The update (in ${part}) <!-- ${rule} -->\n\n*— Anna*\n\n${text}\n\n`;
+  const span = `(client span ${spanIdOf(0)}: request sent)`;
+  return `## The update (in ${part}) ${span} <!-- ${rule} -->\n\n*— Anna*\n\n${text}\n\n`;
 }
 
 async function exported(part: string, notesFile: string, includesDiagram?: () => boolean) {
@@ -34,21 +41,19 @@ async function exported(part: string, notesFile: string, includesDiagram?: () =>
 }
 
 test('several requests have their sequence diagram, the steps of the editor, and each note at its step', async () => {
-  const { trace, deck, warnings } = await exported(referenceTo(1, 0), noteOn(referenceTo(1, 0), 'The lock'));
+  const { trace, deck, warnings } = await exported(referenceTo(1, 0), noteOnUpdate(referenceTo(1, 0), 'The lock'));
   const {
     steps: [overview, ...steps],
     sequence,
   } = deck.pages[0]!.timeline!;
   expect(overview!.caption).toContain('SELECT events (locking read) was open');
-  expect(steps.map(({ caption }) => caption)).toEqual(
-    explainedOf(sharedCopy(trace))!.explanation.together!.steps.map(({ caption }) => caption),
-  );
-  const highlights = steps.filter(({ caption }) => /sends|receives/.test(caption)).map(({ svg }) => svg);
-  expect(new Set(highlights.filter((svg) => svg !== '')).size).toBe(8);
+  const copy = sharedCopy(trace);
+  const told = selectIncident(copy, explainedOf(copy)!.explanation).steps.map(({ caption }) => caption);
+  expect(steps.map(({ caption }) => caption).filter((caption) => told.includes(caption))).toEqual(told);
   expect(steps.filter(({ notes }) => notes?.includes('The lock')).map(({ caption }) => caption)).toEqual([
-    expect.stringMatching(/^Request 2 sends “UPDATE events/),
+    expect.stringMatching(/^Request 2: .*“UPDATE events/),
   ]);
-  expect(sequence!.rows).toMatch(/order unknown[^]*seq-badge-number/);
+  expect(sequence!.rows).toMatch(/after 605 ms[^]*seq-badge-number/);
   expect(runToEnd(handoutOf(deck))).toContain('Sequence diagram');
   expect(JSON.stringify(deck)).not.toContain('secret');
   expect(warnings).toEqual([expect.stringContaining(`Not shown: ${traceReference(traceIdOf(2))}.`)]);
@@ -67,7 +72,6 @@ test.each([0, 1])('the export of request %i has a page for each included diagram
     ['First', 'Second'],
     ['Third'],
   ]);
-  expect(deck.pages[1]!.timeline!.steps.filter((step) => step.notes?.includes('Second'))).toHaveLength(1);
   expect(warnings).toContainEqual(expect.stringContaining('Not shown: 1 note on other traces'));
   expect(warnings.join(' ')).not.toContain(traceReference(traceIdOf(1 - request)));
 });

@@ -173,7 +173,7 @@ test('the sentences about other requests have shortened keys and paths', () => {
   const copy = sharedCopy(together);
   const [{ header, labels }, explained] = [copy, explainedOf(copy)];
   expect(JSON.stringify([header, labels, explained])).not.toMatch(/\bann\b/);
-  expect(explained!.explanation.together!.facts.join(' ')).toMatch(/Request 2 \(POST \/buy\/…\): SET lock:… /);
+  expect(explained!.explanation.together!.facts.join(' ')).toMatch(/Request 2: SET lock:… /);
 });
 
 test.each([

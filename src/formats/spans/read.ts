@@ -162,7 +162,8 @@ function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: Rea
     const requests = named.map((index) => listed[index]!);
     for (const request of requests) addTraceHoles(request.spans);
     const holes = context.holes();
-    return yield* mapTogether(requests, context.builder, { others: listed, holes, onHole: context.hole });
+    const notes = yield* mapTogether(requests, context.builder, { others: listed, holes, onHole: context.hole });
+    return notes.forEach(context.note);
   }
   const earlierInput = memoize<void, { spans: Span[]; logs: Log[]; isWholeFile: boolean }>(() => {
     const earlier = earlierGroupOf(chosen[0]!.trace, spansOfTraces);

@@ -17,7 +17,11 @@ export function withIncident(trace: Trace, options: SvgOptions): SvgOptions {
   const { focusSpan = explanation.root, letters = [], notes = [] } = options;
   const incident = incidentOfPart(trace, trace.header, explanation, { ...options, notes: [...notes, ...letters] });
   const title = options.title ?? titleOf(runToEnd(focusOn(explanation, focusSpan)));
-  const facts = [`Trace ${explanation.summary.trace}`, ...startFacts(explanation.summary)].join(' · ');
+  const { summary, together } = explanation;
+  const traces = together
+    ? `Traces ${together.requests.map(({ trace: id }) => id.slice(0, 8)).join(', ')}`
+    : `Trace ${summary.trace}`;
+  const facts = [traces, ...startFacts(summary)].join(' · ');
   return {
     ...options,
     incident,

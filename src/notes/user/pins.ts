@@ -11,14 +11,17 @@ import type { EventRule } from '../../trace/match';
 import type { Trace } from '../../trace/trace';
 import { markdownBlocks } from '../markdown/note-blocks';
 import { formatLocationHeading, formatEventRule } from './location-heading';
-import type { NoteLocation } from './location-heading';
+import type { NoteLocation, SpanEventId } from './location-heading';
 import { notesOfRun } from '../../scenario/narration';
 import { findHighlight } from '../../scenario/run/highlight';
-import { partName, relationTo } from '../../trace/file-parts';
+import { isTogetherReference, partName, referenceOf, relationTo, tracesOfReference } from '../../trace/file-parts';
+import { findEventByKey } from '../../trace/span-report/event-keys';
+import { explainedOf } from '../../trace/span-report/explained';
+import { eventOfRequestLane } from './request-lanes';
 import { splitPart } from './part-heading';
 import { spanSuffix } from './span-heading';
 import { currentLaneId } from '../../trace/span-report/explained';
-import { findNoted } from './span-location';
+import { findNoted, findSpanEvent, keyOfId } from './span-location';
 
 export interface PinWarning {
   /** Location of the note in the scenario text. */
@@ -71,7 +74,8 @@ export function pinReaderNote(
   trace: Trace,
 ): PinnedNote {
   const { caption, part } = splitPart(heading);
-  const relation = relationTo(trace, part);
+  const stored = relationTo(trace, part);
+  const relation = stored !== 'own' && sharesSpan(trace, part, place?.atSpan) ? 'own' : stored;
   const pinned: PinnedNote = {
     ...pinNote({ ...(relation === 'own' && place), text, author, date }, trace),
     ...(isPrivate && { isPrivate }),
@@ -85,8 +89,22 @@ export function pinReaderNote(
     return { ...pinned, ...pinOf(place), was, writtenAt: caption };
   }
   if (pinned.was === undefined) return pinned;
+  const requestStart = eventOfRequestLane(trace, place.lane);
+  if (requestStart !== undefined) return onEvent(pinned, requestStart);
   const isDetached = place.at !== undefined && hasLostLine(trace, place.at);
   return { ...pinned, ...(caption !== pinned.pin && { was: `at “${caption}”` }), ...(isDetached && { isDetached }) };
+}
+
+/** A note on a span shows in every diagram that has the span, with any other requests. */
+function sharesSpan(trace: Trace, part: string | undefined, id: SpanEventId | undefined): boolean {
+  if (id === undefined) return false;
+  const shown = tracesOfReference(referenceOf(trace));
+  if (isTogetherReference(part)) return shown.includes(id.trace) && findSpanEvent(trace, keyOfId(id)) >= 0;
+  return shown.length > 1 && findEventByKey(trace, explainedOf(trace)?.explanation, keyOfId(id)) >= 0;
+}
+
+function onEvent({ was: _was, lane: _lane, ...note }: PinnedNote, event: number): PinnedNote {
+  return { ...note, event };
 }
 
 /** Sorts the notes of several authors' files into the order of their discussion. Notes without a date come first. */

@@ -13,6 +13,7 @@ import type { EventKey, SpanId } from '../../trace/span-report/event-keys';
 import { spanAtEvent } from '../../trace/span-report/event-span';
 import { explainedOf } from '../../trace/span-report/explained';
 import type { Trace } from '../../trace/trace';
+import { requestLaneIds } from './request-lanes';
 import type { SpanEventId } from './location-heading';
 
 const ONCE_READ_AS_ZIPKIN: ReadonlySet<string | undefined> = new Set(['rows', 'otel-objects']);
@@ -39,12 +40,16 @@ export function findSpanEvent(trace: Trace, key: EventKey): number {
   return span === undefined ? event : findEventByKey(trace, explanation, { ...key, span });
 }
 
-/** Returns the key of a span whose stored key comes from another reader of the same file. */
+/** Returns the key of a span whose stored key comes from another reader of the same file, or from a lane of a request. */
 function currentSpanKey(trace: Trace, storedKey: number): number | undefined {
   const { explanation, idOf } = explainedOf(trace) ?? {};
   if (idOf === undefined) return undefined;
   const earlierIds = ONCE_READ_AS_ZIPKIN.has(sourceFormat(trace.header)) ? withAnyKind : withoutKind;
-  return explanation?.keys?.spans.find((_, span) => earlierIds(idOf(span)).some((id) => spanKeyOf(id) === storedKey));
+  const idsOf = (span: number): SpanId[] => [
+    ...earlierIds(idOf(span)),
+    ...requestLaneIds(explanation!, span, idOf(span)),
+  ];
+  return explanation?.keys?.spans.find((_, span) => idsOf(span).some((id) => spanKeyOf(id) === storedKey));
 }
 
 /** The reader of rows finds no kind in the spans of most other formats. Some consumers are servers without their links. */

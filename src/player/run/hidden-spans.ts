@@ -15,7 +15,7 @@ type HiddenLanes = ReadonlyMap<number, string>;
 type Fields = { readonly [field: string]: unknown };
 
 /** The fields of findings, rows and summaries that name a service or a lane, and those that name an operation. */
-const PARTY_FIELDS = ['service', 'lane', 'laneName', 'caller', 'callee', 'transitTo', 'peer', 'broker'];
+const PARTY_FIELDS = ['service', 'lane', 'caller', 'callee', 'transitTo', 'peer', 'broker'];
 const OPERATION_FIELDS = ['name', 'label', 'within'];
 const HOLE_OF_HIDDEN_LANE = 'The recording of a hidden lane is incomplete.';
 
@@ -45,7 +45,7 @@ export function explainedWithout(
     ...(hasHiddenStatement && { statement: undefined, statementLabel: undefined }),
     ...(facts.holes && { holes: holesWithout(facts.holes, parties) }),
     ...(keys && { keys }),
-    ...(together && { together: renamed(togetherWithout(together, original, lanes, parties)) }),
+    ...(together && { together: renamed(withoutStatements(together)) }),
     spans,
     path,
   };
@@ -125,12 +125,7 @@ function callNames(before: SpanTable, after: SpanTable): Placeholders {
   return names;
 }
 
-/** A caption is a finished sentence, so a step that names a hidden lane is omitted. */
-function togetherWithout(together: Together, spans: SpanTable, lanes: HiddenLanes, parties: Placeholders): Together {
-  const steps = together.steps.filter(
-    ({ span, caption }) =>
-      !lanes.has(spans.lane[span]!) && !lanes.has(spans.peerLane[span]!) && !hasName(caption, parties),
-  );
-  // A fact can name the call of a hidden lane without that lane.
-  return { ...together, steps, facts: [] };
+/** A statement is a finished sentence, which can name the call of a hidden lane without that lane. */
+function withoutStatements(together: Together): Together {
+  return { ...together, lead: undefined, facts: [] };
 }

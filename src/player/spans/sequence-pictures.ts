@@ -8,19 +8,12 @@ import { withIncident } from '../../formats/svg/incident';
 import type { SvgOptions } from '../../formats/svg/options';
 import { svgTextOf } from '../../formats/svg/node-text';
 import { badgesOf, layOutSequencePage } from '../../formats/svg/sequence';
-import { explainedOf } from '../../trace/span-report/explained';
 import { storyEvents } from '../../trace/story/story';
 import type { Trace } from '../../trace/trace';
 import type { Note, TimelineStep } from '../deck';
 import { hiddenLaneIds } from '../run/hidden-lanes';
 import { currentStepSvg } from './span-pictures';
 import type { SpanPictures, Topic } from './span-pictures';
-
-interface Step {
-  readonly events: readonly number[];
-  readonly foldedEvents?: readonly number[] | undefined;
-  readonly caption: string;
-}
 
 /** Each note has its number in its `html`. */
 export function* sequencePictures(
@@ -40,13 +33,12 @@ export function* sequencePictures(
     notes: marks,
   });
   const { incident } = options;
-  const told: readonly Step[] = incident?.steps ?? explainedOf(trace)!.explanation.together!.steps;
   const job = layOutSequencePage(trace, options);
   let progress = job.next();
   for (; progress.done !== true; progress = job.next()) yield;
   const { story, layout } = progress.value;
   const { boxes, diagram, headsPx, heightPx, widthPx } = layout;
-  const steps = told.flatMap(({ events, foldedEvents = [], caption }): TimelineStep | [] => {
+  const steps = incident!.steps.flatMap(({ events, caption }): TimelineStep | [] => {
     const own = boxes.filter(
       (_, row) => row !== diagram.result?.label && diagram.rows[row]!.events.some((event) => events.includes(event)),
     );
@@ -57,9 +49,7 @@ export function* sequencePictures(
     return {
       heading: '',
       caption,
-      notes: notes
-        .flatMap(({ event, html }) => (events.includes(event) || foldedEvents.includes(event) ? html : []))
-        .join(''),
+      notes: notes.flatMap(({ event, html }) => (events.includes(event) ? html : [])).join(''),
       svg: currentStepSvg(svgTextOf(own.map((box) => rect('seq-highlight', highlightBox(box), 6)))),
       focus: { y: top, height: bottom - top },
     };

@@ -30,6 +30,7 @@ export function happeningsOf(
   const { root, spans } = explanation;
   const isRequest = (span: number): boolean => spans.parent[span]! < 0 && !missingHandlerOf(explanation, span);
   const requests = new Set([root, ...(lead.executions ?? []).filter(isRequest)]);
+  const ordered = orderTexts(all, drawn, lead);
   const isOwnFailure = (span: number): boolean =>
     ((spans.flags[span] ?? 0) & (SPAN_FLAG.failureOrigin | SPAN_FLAG.abandoned)) !== 0;
   const failures = drawn.flatMap(({ span, handler }) => [span, handler].filter(isOwnFailure));
@@ -40,11 +41,23 @@ export function happeningsOf(
     const count = counts.get(row) ?? 1;
     const failure = failureOf(all, row, count, told);
     const isNotable = (count > 1 && failure.length === 0) || requests.has(row.span) || requests.has(row.handler);
-    const own = count === 1 ? repetitions.get(row) : undefined;
+    const own = count === 1 ? (repetitions.get(row) ?? ordered.get(row)) : undefined;
     const text = own ?? (isNotable ? `${wordsOf(all, row).action(count)}.` : undefined);
     const start: Happening[] = text === undefined ? [] : [{ row, span: row.span, at: 'start', text }];
     return [...start, ...failure, ...lateReplyOf(all, row)];
   });
+}
+
+/** Among several requests, relates the start of each, and each call of the statement, to the one before it. */
+function orderTexts(all: Rows, drawn: readonly Row[], lead: Lead): Map<Row, string> {
+  const { spans, together } = all.explanation;
+  const told = [...(together?.requests.map(({ span }) => span) ?? []), ...(lead === together?.lead ? lead.spans : [])];
+  const rows = new Set(told.map((span) => all.ofSpan[span]));
+  const inOrder = drawn.filter((row) => rows.has(row)).sort((a, b) => spans.start[a.span]! - spans.start[b.span]!);
+  // The bar states the time of the marked call.
+  const hasTime = (n: number): boolean => n > 0 && inOrder[n] !== all.ofSpan[lead.marked.span];
+  const laterAt = (n: number): string => (!hasTime(n) ? '' : laterText(all, inOrder[n - 1]!.span, inOrder[n]!.span));
+  return new Map(inOrder.map((row, n) => [row, `${wordsOf(all, row).action()}${laterAt(n)}.`]));
 }
 
 /** Relates each attempt, each further delivery and each run of a repeated write to the one before it. */

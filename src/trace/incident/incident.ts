@@ -52,6 +52,12 @@ export interface Call {
 }
 
 export interface DrawnCall extends Call {
+  /** Among several requests, whose colours leave none for the attempts: such as `attempt 2`. */
+  readonly attempt?: string | undefined;
+  /** True if another request's call to the same lane starts within the precision of the recorded times. */
+  readonly isUnordered?: boolean | undefined;
+  /** True if it is long, and a call of another request to the same lane overlaps it. Its reply then needs its own row. */
+  readonly isOverlapped?: boolean | undefined;
   /** 1 for the “1st” run of a repeated write. */
   readonly ordinal?: number | undefined;
   /** The index of the lead's execution that the call starts, or belongs to. */

@@ -6,9 +6,9 @@ import { opensOnFinding } from '../span-report/selection';
 
 /** A repeated write comes first, even before the error of a failed request, because that error is not its worst effect. */
 export function openingFinding(explanation: Explanation): number | undefined {
-  const repeat = explanation.findings.findIndex(
-    ({ operations = [] }) => operations.length > 0 && !isNeutral(operations),
-  );
+  const { together, findings } = explanation;
+  if (together !== undefined) return together.lead === undefined && findings.length > 0 ? 0 : undefined;
+  const repeat = findings.findIndex(({ operations = [] }) => operations.length > 0 && !isNeutral(operations));
   if (repeat >= 0) return repeat;
   return opensOnFinding(explanation) ? 0 : undefined;
 }

@@ -4,6 +4,7 @@ import { LARGE_SHARE } from '../span-report/time-table';
 import { MIN_GROUP_SIZE } from '../span-report/tree-rows';
 import type { Columns } from '../trace';
 import { createChoice, lanesOf, sizeOf } from './choice';
+import type { Choice } from './choice';
 import { foldedRows, foldsOf, repeatFoldId } from './folds';
 import type { DrawnCall, Incident, IncidentOptions, IncidentResult, Lead } from './incident';
 import { chooseLeadRows, forceWithPath, isSlowCall } from './lead-rows';
@@ -16,27 +17,33 @@ import { eventAt, eventsOfRow, rowAtEvent } from './row-events';
 import { durationOf, rowsOf } from './rows';
 import type { Row, Rows } from './rows';
 import { incidentSteps } from './steps';
+import { chooseTogetherRows, interruptedRows, relatedInTime, withInterleaving } from './together-rows';
 
 /** Of more attempts or runs than this, those between the first and the last may be folded. */
 const MAX_SEPARATE_RUNS = 4;
 
 export function selectIncident(columns: Columns, explanation: Explanation, options: IncidentOptions = {}): Incident {
-  const { lead, opened = [], pinned = [], hiddenLanes = [] } = options;
+  const { together } = explanation;
+  const { lead = together?.lead, opened = [], pinned = [], hiddenLanes = [] } = options;
   const all = rowsOf(columns, explanation);
   const isHidden = (row: Row): boolean =>
     hiddenLanes.length > 0 && lanesOf(all, row).some((lane) => hiddenLanes.includes(lane));
   const pinnedRows = pinned.flatMap((event) => rowAtEvent(all, event) ?? []);
   const rules = repeatRules(all, lead, pinnedRows);
   const choice = createChoice(all, rules, isHidden);
-  const evidence = lead === undefined ? void chooseOverviewRows(all, choice) : chooseLeadRows(all, lead, choice);
+  const evidence = chooseRows(all, lead, choice);
   // A note and an opened fold only add rows, so they come last.
   for (const row of pinnedRows) forceWithPath(choice, row);
-  const openRules: RepeatRules = { ...rules, isOpened: (repeat) => opened.includes(repeatFoldId(repeat)) };
   for (const id of opened) {
     const rows = foldedRows(all, { drawn: choice.rows, repeats: [] }, isHidden).get(id);
     choice.force(rows ?? []);
   }
-  const outline = foldRepeats(choice.rows, openRules);
+  const interrupted = together && interruptedRows(all, together, choice.rows);
+  const outline = foldRepeats(choice.rows, {
+    ...rules,
+    startsRound: (row) => rules.startsRound(row) || interrupted?.has(row) === true,
+    isOpened: (repeat) => opened.includes(repeatFoldId(repeat)),
+  });
   const { drawn } = outline;
   const folded = foldedRows(all, outline, isHidden);
   const reasons = reasonsOf(all, drawn, lead);
@@ -45,11 +52,12 @@ export function selectIncident(columns: Columns, explanation: Explanation, optio
   const drawnLanes = new Set(drawn.flatMap((row) => lanesOf(all, row)));
   const foldedLanes = new Set([...folded.values()].flat().flatMap((row) => lanesOf(all, row)));
   const result = lead && resultOf(all, lead, drawn);
+  const calls = drawnCalls(all, drawn, lead, evidence, reasons);
   return {
     events,
-    calls: drawnCalls(all, drawn, lead, evidence, reasons),
+    calls: together === undefined ? calls : relatedInTime(all, together, calls),
     work: drawn.filter(({ call }) => !call).map((row) => ({ span: row.span, reason: reasons.get(row) })),
-    folds: foldsOf(all, outline, folded, eventsOf),
+    folds: foldsOf(all, together ? withInterleaving(all, together, choice.rows, outline) : outline, folded, eventsOf),
     callCount: all.callCount,
     foldedLanes: [...foldedLanes].filter((lane) => lane >= 0 && !drawnLanes.has(lane)).sort((a, b) => a - b),
     result,
@@ -57,10 +65,18 @@ export function selectIncident(columns: Columns, explanation: Explanation, optio
   };
 }
 
+/** Returns the rows that are evidence, if the picture sets them apart from their context. */
+function chooseRows(all: Rows, lead: Lead | undefined, choice: Choice): Set<Row> | undefined {
+  const { together } = all.explanation;
+  if (together !== undefined) return void chooseTogetherRows(all, together, lead, choice);
+  return lead === undefined ? void chooseOverviewRows(all, choice) : chooseLeadRows(all, lead, choice);
+}
+
 function repeatRules(all: Rows, lead: Lead | undefined, pinned: readonly Row[]): RepeatRules {
   const separate = (runs: readonly number[] = []): readonly number[] =>
     runs.length > MAX_SEPARATE_RUNS ? [runs[0]!, runs.at(-1)!] : runs;
-  const runs = [...separate(lead?.numbered), ...separate(lead?.executions)];
+  const requests = all.explanation.together?.requests.map(({ span }) => span) ?? [];
+  const runs = [...separate(lead?.numbered), ...separate(lead?.executions), ...requests];
   const unique = new Set([...pinned, ...slowOutliers(all), ...runs.map((span) => all.ofSpan[span])]);
   const marked = lead && all.ofSpan[lead.marked.span];
   const content = lead === undefined ? contentRows(all) : undefined;

@@ -51,7 +51,7 @@ export function incidentSteps(
 export function captionAtEvent(columns: Columns, explanation: Explanation, event: number): string | undefined {
   const all = rowsOf(columns, explanation);
   const row = columns.kind[event] === KIND.note ? undefined : rowAtEvent(all, event);
-  return row && isolateRtl(rowCaption(all, row));
+  return row && captionIn(all, row, rowCaption(all, row));
 }
 
 /** Two things that happen at one event are one step. */
@@ -77,5 +77,11 @@ function rowCaption(all: Rows, row: Row, count = 1): string {
 function stepAt(all: Rows, row: Row, event: number, span: number, caption: string): IncidentStep {
   const { partner } = all.columns;
   const own = eventsOfRow(all, row).filter((each) => each === partner[event] && row.call !== undefined);
-  return { span, events: [event, ...own], caption: isolateRtl(caption) };
+  return { span, events: [event, ...own], caption: captionIn(all, row, caption) };
+}
+
+/** Among several requests, a caption begins with the number of its own. */
+function captionIn({ explanation: { together } }: Rows, { span }: Row, text: string): string {
+  const request = together?.requestOfSpan[span];
+  return isolateRtl(request ? `Request ${request}: ${text}` : text);
 }

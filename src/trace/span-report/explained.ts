@@ -4,7 +4,7 @@ import type { PlainObject, Trace } from '../trace';
 import type { SpanId } from './event-keys';
 import type { Explanation, TraceSummary } from './explanation';
 import type { OverlapLine, Overlaps } from './overlaps';
-import type { Together } from './together';
+import type { TogetherStatements } from './together';
 
 export interface Explained {
   readonly explanation: Explanation;
@@ -16,7 +16,7 @@ export interface Explained {
   /** Searches the other traces of the file for the requests at the same time as a call. */
   readonly overlaps?: OverlapSearch | undefined;
   /** For the diagram of several requests: words it again with the names and the errors of a shared copy. */
-  readonly sharedTogether?: (copy: Explanation) => Together;
+  readonly sharedStatements?: (copy: Explanation) => TogetherStatements;
   /** The traces of the same file, worst first. */
   readonly others?: readonly OtherTrace[];
 }

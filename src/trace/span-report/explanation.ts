@@ -59,7 +59,7 @@ export interface Explanation extends Timing {
   readonly comparison?: TimeComparison | undefined;
   /** Absent until the other traces of the recording have been searched. */
   readonly overlapLines?: readonly OverlapLine[] | undefined;
-  /** Set for the diagram of several requests, which has no findings and no critical path. `summary` is the first's. */
+  /** Set for the diagram of several requests, which has at most one finding, and no critical path. `summary` is the first's. */
   readonly together?: Together;
   /** In a shared copy: the statement of the first finding, if its author has selected it. */
   readonly statement?: string | undefined;

@@ -22,14 +22,8 @@ export function firstFindingEvent(explanation: Explanation | undefined): number 
   return span === undefined ? -1 : (explanation!.spans.lastEvent[span] ?? -1);
 }
 
-function indexReasons({ findings, together, errors, errorOfSpan }: Explanation): ReadonlyMap<number, string> {
+function indexReasons({ findings }: Explanation): ReadonlyMap<number, string> {
   const reasons = new Map<number, string>();
-  // The diagram of several requests has no findings, so each failed span has its own reason.
-  for (const { span } of together?.steps ?? []) {
-    const error = errors[errorOfSpan[span]!];
-    const reason = error && reasonText(error);
-    if (reason !== undefined) reasons.set(span, reason);
-  }
   for (const finding of findings) {
     const [first] = errorsIn(finding);
     const reason = first && (reasonText(first.error) ?? reportedText(finding));

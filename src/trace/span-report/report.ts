@@ -30,7 +30,7 @@ import {
 } from './text';
 import { NO_DURATION, timeSectionsOf } from './time-sections';
 import type { TimeSection } from './time-sections';
-import { requestText, togetherLimits, togetherTitle } from './together';
+import { requestName, requestText, togetherLimits, togetherTitle } from './together';
 import type { Together } from './together';
 import { FOLD, firstFolds } from './tree-folds';
 import { treeRowsOf } from './tree-rows';
@@ -45,7 +45,7 @@ interface Section {
 export type FindingPlaces = readonly (SourceLocation | undefined)[];
 
 export const MAX_FINDINGS = 50;
-const TOGETHER_SUBJECT = 'The diagram shows the calls of these requests to databases and caches.';
+const TOGETHER_SUBJECT = 'The diagram shows the calls of these requests in their recorded order.';
 
 /** `overlaps` replaces the lines about other requests. */
 export function reportLines(explanation: Explanation, overlaps?: readonly string[]): string[] {
@@ -124,7 +124,7 @@ export function titleOf({ summary, together }: Explanation): string {
 
 function factsOf(explanation: Explanation): string[] {
   const { summary, together } = explanation;
-  if (together !== undefined) return together.facts.length === 0 ? [TOGETHER_SUBJECT] : [together.facts.join(' ')];
+  if (together !== undefined) return togetherFacts(explanation, together);
   const facts = [`Trace ${summary.trace}`, ...titleFacts(explanation), ...startFacts(summary)].join(' · ');
   const callers = callersOf(explanation).map((span) => qualifiedName(namesOf(explanation.spans, span)));
   const remarks = [missingText(explanation), sharedBatchText(explanation), shiftedTimesText(explanation)];
@@ -136,10 +136,17 @@ function factsOf(explanation: Explanation): string[] {
   ];
 }
 
+/** The first is what the picture marks. */
+function togetherFacts(explanation: Explanation, { lead, facts }: Together): string[] {
+  const marked = lead === undefined ? explanation.findings.map((finding) => findingText(finding)) : [];
+  const texts = [...marked, ...facts, shiftedTimesText(explanation) ?? []].flat();
+  return texts.length === 0 ? [TOGETHER_SUBJECT] : texts;
+}
+
 function togetherSections(together: Together): Section[] {
-  const items = together.requests.map(
-    (request) => `${request.laneName}: ${requestText(request)} (trace ${request.trace})`,
-  );
+  const { requests, others } = together;
+  const items = requests.map((request, n) => `${requestName(n + 1)}: ${requestText(request)} (trace ${request.trace})`);
+  if (others !== undefined) items.push(others.text ?? countText(others.count, 'more request'));
   return [
     { heading: 'Requests', items },
     { heading: 'Limits', items: togetherLimits(together) },

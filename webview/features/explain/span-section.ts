@@ -36,7 +36,7 @@ export function createSpanSection(
 
   return function spanSection(selected, { spans, root, together }, otherRequests) {
     const { span, detail } = selected;
-    const trace = together?.requests.find(({ lane }) => lane === spans.lane[span])?.trace ?? selected.trace;
+    const trace = together?.requests[together.requestOfSpan[span]! - 1]?.trace ?? selected.trace;
     if (known?.selected !== selected) known = { selected, inner: innerSpansOf(spans, span) };
     const { inner } = known;
     const key = `${trace} ${span}`;

@@ -1,9 +1,16 @@
 /** The title and the side area of the diagram of several requests. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import { formatDuration } from '../../../src/base/wording/duration';
 import { oneLine } from '../../../src/base/wording/text';
 import { tracesOfReference } from '../../../src/trace/file-parts';
-import { requestText, togetherLimits, togetherTitle } from '../../../src/trace/span-report/together';
+import {
+  MAX_DRAWN_REQUESTS,
+  requestName,
+  requestText,
+  togetherLimits,
+  togetherTitle,
+} from '../../../src/trace/span-report/together';
 import type { DrawnRequest, Together } from '../../../src/trace/span-report/together';
 import type { Transport } from '../../store/host/transport';
 import { icon } from '../../ui/icon';
@@ -19,12 +26,25 @@ export function togetherHeading(together: Together, transport: Transport): Templ
 }
 
 export function togetherSection(together: Together, transport: Transport): TemplateResult {
-  const item = (request: DrawnRequest): TemplateResult =>
-    html`<li><strong>${request.laneName}</strong>
-      <button class="link" title="Show only trace ${request.trace}" @click=${() => showTraces(transport, [request.trace])}><bdi>${oneLine(requestText(request))}</bdi></button></li>`;
+  const { facts, lead, requests } = together;
+  const drawn = tracesOfReference(together.reference);
+  const item = (request: DrawnRequest, index: number): TemplateResult => {
+    const name = requestName(index + 1);
+    const remove = (): void =>
+      showTraces(
+        transport,
+        drawn.filter((trace) => trace !== request.trace),
+      );
+    return html`<li><strong>${name}</strong>
+      <button class="link" title="Show only trace ${request.trace}" @click=${() => showTraces(transport, [request.trace])}><bdi>${oneLine(requestText(request))}</bdi></button>
+      <button class="link change" title="Remove ${name} from the diagram" aria-label="Remove ${name}" @click=${remove}>${icon('close')}</button></li>`;
+  };
+  // The bar below the diagram has the first statement.
+  const further = facts.slice(lead === undefined ? 0 : 1);
   return html`<div class="explanation-view together">
-    <ul class="requests">${together.requests.map(item)}</ul>
-    ${backgroundLink(together, transport)}
+    <ul class="requests">${requests.map(item)}</ul>
+    ${otherRequests(together, drawn, transport)}
+    ${further.map((text) => html`<p>${text}</p>`)}
     ${togetherLimits(together).map((text) => html`<p class="quiet">${text}</p>`)}
     <p class="actions">
       <button class="link" @click=${() => transport.send({ type: 'copyExplanation' })}>Copy as Markdown</button>
@@ -33,9 +53,18 @@ export function togetherSection(together: Together, transport: Transport): Templ
   </div>`;
 }
 
-function backgroundLink({ background }: Together, transport: Transport): TemplateResult | typeof nothing {
-  if (background === undefined) return nothing;
-  const { title, page, anchor } = background;
-  const open = (): void => transport.send({ type: 'openLink', href: `#${anchor}`, base: page });
-  return html`<p class="background">Background: <button class="link" title="Read the chapter note" @click=${open}>${title}</button></p>`;
+function otherRequests(
+  { others }: Together,
+  drawn: readonly string[],
+  transport: Transport,
+): TemplateResult | typeof nothing {
+  if (others === undefined) return nothing;
+  const isFull = drawn.length >= MAX_DRAWN_REQUESTS;
+  const title = isFull ? `A diagram has at most ${MAX_DRAWN_REQUESTS} requests` : 'Add this request to the diagram';
+  const item = ({ trace, text, afterUs }: (typeof others.nearest)[number]): TemplateResult =>
+    html`<li><button class="link" title=${title} ?disabled=${isFull} @click=${() => showTraces(transport, [...drawn, trace])}>${icon('add')}
+      <bdi>${oneLine(text)}</bdi>, ${formatDuration(Math.abs(afterUs))} ${afterUs < 0 ? 'before' : 'after'} ${requestName(1)}</button></li>`;
+  const isComplete = others.nearest.length === others.count;
+  return html`<p class="quiet">${isComplete ? 'Not drawn:' : `${others.text}. The nearest are:`}</p>
+    <ul class="requests others" aria-label="Requests that are not drawn">${others.nearest.map(item)}</ul>`;
 }

@@ -22,10 +22,11 @@ export interface ShownIncident {
 
 const shown = new WeakMap<Explanation, { readonly inputs: readonly unknown[]; readonly value: ShownIncident }>();
 
-/** Returns whether the view is the sequence diagram of one request, and not of all its events. */
+/** Returns whether the view is the sequence diagram of a span trace, and not of all its events. */
 export function wantsIncident(run: Run | undefined, view: ViewState): boolean {
-  const isOneRequest = run?.explanation !== undefined && run.explanation.together === undefined;
-  return isOneRequest && view.tab === 'sequence' && prefersStory(view) && run.info.comparison === undefined;
+  return (
+    run?.explanation !== undefined && view.tab === 'sequence' && prefersStory(view) && run.info.comparison === undefined
+  );
 }
 
 /** Returns a choice that applies only to this explanation, because its indices change when a received trace grows. */
@@ -49,7 +50,7 @@ export function shownIncident(run: Run, view: ViewState): ShownIncident {
   const last = shown.get(explanation);
   if (last !== undefined && haveSameItems(last.inputs, inputs)) return last.value;
 
-  const lead = finding === undefined ? undefined : findingLead(explanation, finding);
+  const lead = finding === undefined ? explanation.together?.lead : findingLead(explanation, finding);
   const pinned = run.notes.map(({ event }) => event).filter((event) => event >= 0);
   const hiddenLanes = run.columns.nodes.flatMap(({ id }, lane) => (view.hiddenLanes.includes(id) ? lane : []));
   const options: IncidentOptions = { lead, opened, pinned, hiddenLanes };

@@ -10,6 +10,7 @@ import { stepSelection } from '../../../src/trace/story/span-steps';
 import { incidentState, shownIncident, wantsIncident } from './shown-incident';
 import { setFocus } from './span-focus';
 import type { CurrentStep } from '../steps/current-step';
+import type { Run } from '../store';
 import type { StoreState } from '../store-state';
 import { DEFAULT_VIEW } from '../view/view-state';
 import type { SavedSelection } from '../view/view-state';
@@ -59,6 +60,7 @@ export function startSelection(state: StoreState, hidden: VisibilityController, 
   const { explanation } = run;
   const { trace } = explanation.summary;
   switchTogetherView(state, explanation);
+  if (explanation.together !== undefined) return startTogether(state, current, run, explanation);
   const isFollowing = run.info.executions?.isFollowing === true;
   // Late spans can add a worse finding, so a followed trace opens again whenever it grows.
   if (state.view.traceId === trace && !isFollowing) {
@@ -72,8 +74,7 @@ export function startSelection(state: StoreState, hidden: VisibilityController, 
     // Further spans can change the index of the marked finding.
     if (restored?.finding !== undefined && state.view.incident?.spans !== explanation.spans.length)
       chooseIncident(state, restored);
-    // A selection that is no step would open the *Span* tab in place of the overview.
-    state.spanSelection = restored && explanation.together ? { ...restored, isStep: true } : restored;
+    state.spanSelection = restored;
     return state.notify('step');
   }
   state.view = {
@@ -85,12 +86,26 @@ export function startSelection(state: StoreState, hidden: VisibilityController, 
     tree: DEFAULT_VIEW.tree,
     incident: undefined,
   };
-  if (explanation.together === undefined && run.info.comparison === undefined)
-    chooseOpeningTab(state, opensAsSequence(explanation));
+  if (run.info.comparison === undefined) chooseOpeningTab(state, opensAsSequence(explanation));
   if (current.hasMoved) return;
   const marked = wantsIncident(run, state.view) ? openingFinding(explanation) : undefined;
   const first = marked === undefined ? initialSelection(explanation) : findingSelection(explanation, marked);
   selectSpans(state, current, { ...first, ...(isFollowing && { isAutomatic: true }) });
+}
+
+/** Other requests open at their result. The same requests keep their selection, such as after a reload. */
+function startTogether(state: StoreState, current: CurrentStep, run: Run, explanation: Explanation): void {
+  const { incident, selection } = state.view;
+  const isSame = incident?.spans === explanation.spans.length && incident.root === explanation.root;
+  const choice = isSame ? incident : incidentState(explanation, undefined, []);
+  state.view = { ...state.view, traceId: explanation.summary.trace, incident: choice };
+  // A selection that is no step would open the *Span* tab in place of the requests.
+  const restored = isSame && !current.hasMoved ? restore(explanation, selection) : undefined;
+  state.spanSelection = restored && { ...restored, isStep: true };
+  if (restored !== undefined || current.hasMoved) return state.notify('step');
+  const { result, steps } = shownIncident(run, state.view).incident;
+  const step = result === undefined ? steps[0] : steps.at(-1);
+  if (step !== undefined) selectSpans(state, current, { spans: [step.span], isStep: true }, step.events[0]);
 }
 
 /** *All traces* has no analysis, so it does not keep the view that an incident has opened. */

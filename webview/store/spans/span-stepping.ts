@@ -5,7 +5,6 @@ import type { SpanStep } from '../../../src/trace/span-report/selection';
 import { isWithin, treeRowsOf } from '../../../src/trace/span-report/tree-rows';
 import type { TreeRows } from '../../../src/trace/span-report/tree-rows';
 import { rowOfSelection } from '../../../src/trace/span-report/tree-targets';
-import type { Together } from '../../../src/trace/span-report/together';
 import { spanCaption } from '../../../src/trace/story/span-captions';
 import { spanFactsOf } from '../../../src/trace/story/span-facts';
 import { messagesOfStep } from '../../../src/trace/story/span-messages';
@@ -17,13 +16,12 @@ import type { CurrentStep } from '../steps/current-step';
 import type { RecordingSteps } from '../steps/recording-steps';
 import type { Run } from '../store';
 import type { StoreState } from '../store-state';
-import { allowsTimeline, showsTimeline, showsTree } from '../view/time-axis';
+import { allowsSpanViews, showsTimeline, showsTree } from '../view/time-axis';
 import type { VisibilityController } from '../visibility/hidden';
 import { incidentStepping } from './incident-stepping';
 import { shownIncident, wantsIncident } from './shown-incident';
 import type { ShownIncident } from './shown-incident';
 import { selectSpans } from './span-selection';
-import { togetherStepping } from './together-stepping';
 
 interface SpanStepping {
   /** Undefined if the view shows individual events. */
@@ -41,7 +39,6 @@ export function createSpanStepping(
 ): SpanStepping {
   let tree: { readonly of: Explanation; readonly steps: RecordingSteps } | undefined;
   let timeline: { readonly inputs: readonly unknown[]; readonly steps: RecordingSteps } | undefined;
-  let together: { readonly inputs: readonly unknown[]; readonly steps: RecordingSteps | undefined } | undefined;
   let sequence: { readonly of: ShownIncident; readonly steps: RecordingSteps } | undefined;
   /** The first span of each unfolded repetition. Unlike its row, the span stays when a received trace grows. */
   let unfolded: { readonly trace: string; readonly spans: readonly number[] } | undefined;
@@ -51,10 +48,9 @@ export function createSpanStepping(
       const { run, view } = state;
       if (tree?.of !== run?.explanation) tree = undefined;
       if (run?.explanation === undefined || run.info.comparison !== undefined) return (timeline = undefined);
-      if (run.explanation.together !== undefined) return stepsOfTogether(run, run.explanation.together);
       const shown = { run, view, filtered: hidden.filtered };
       if (view.tab === 'diagram' && showsTree(shown)) return tree?.steps;
-      if (wantsIncident(run, view)) return allowsTimeline(shown) ? stepsOfSequence(run) : undefined;
+      if (wantsIncident(run, view)) return allowsSpanViews(shown) ? stepsOfSequence(run) : undefined;
       const showsOperations = view.tab === 'diagram' && showsTimeline(shown);
       const showsEverything = run.omitted !== undefined && !hidden.showsStory;
       const isTooLarge = run.explanation.summary.spans > MAX_TIMELINE_SPANS;
@@ -68,17 +64,6 @@ export function createSpanStepping(
 
   function unfoldedSpans({ summary }: Explanation): readonly number[] {
     return unfolded?.trace === summary.trace ? unfolded.spans : [];
-  }
-
-  function stepsOfTogether({ columns, seenBy }: Run, drawn: Together): RecordingSteps | undefined {
-    const { hiddenLanes, tab } = state.view;
-    if (tab !== 'sequence' || seenBy !== undefined || hidden.filtered) return undefined;
-    if (drawn.repeats.length > 0 && !hidden.showsStory) return undefined;
-    const inputs = [drawn, hiddenLanes];
-    const isHidden = (event: number): boolean => hiddenLanes.includes(columns.nodes[columns.node[event]!]!.id);
-    if (together?.inputs.every((input, k) => input === inputs[k]) !== true)
-      together = { inputs, steps: togetherStepping(state, current, drawn, isHidden) };
-    return together.steps;
   }
 
   function stepsOfSequence(run: Run): RecordingSteps {

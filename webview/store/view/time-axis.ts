@@ -5,13 +5,17 @@ import type { ViewState } from './view-state';
 type TimeAxis = Pick<ViewState, 'spacing' | 'timeDirection'>;
 type AxisStore = Pick<Store, 'run' | 'view' | 'filtered'>;
 
-/** Returns true if the run has the spans of one request, and no view is active that needs the individual events. */
-export function allowsTimeline({ run, view, filtered }: AxisStore): boolean {
+/** Several requests have no timeline. */
+export function allowsTimeline(store: AxisStore): boolean {
+  return store.run?.explanation?.together === undefined && allowsSpanViews(store);
+}
+
+/** Returns true if the run has spans, and no view is active that needs the individual events. */
+export function allowsSpanViews({ run, view, filtered }: AxisStore): boolean {
   const hasLogicalClocks =
     view.clocks !== 'none' && view.clocks !== 'recorded' && view.clocks !== view.settings?.clocks;
   return (
     run?.explanation !== undefined &&
-    run.explanation.together === undefined &&
     run.seenBy === undefined &&
     run.showsCauses !== true &&
     !view.cones &&

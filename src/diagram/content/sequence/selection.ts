@@ -40,17 +40,15 @@ interface Excerpt {
 }
 
 /** The story of a span trace is an incident, which selects its own events. */
-export function isIncident(explanation: Explanation | undefined, { incident, story }: SequencePart): boolean {
-  return explanation !== undefined && story === true && (incident !== undefined || explanation.together === undefined);
+export function isIncident(explanation: Explanation | undefined, { story }: SequencePart): boolean {
+  return explanation !== undefined && story === true;
 }
 
 export function selectEvents(scene: Scene, options: SequencePart): Selection {
   const { notes = [], step = -1, story = false } = options;
-  const requested = Array.from(options.events ?? scene.columns.kind.subarray(0, scene.columns.length).keys());
+  const all = Array.from(options.events ?? scene.columns.kind.subarray(0, scene.columns.length).keys());
   const kept = new Set([...notes, ...(options.folds ?? []), scene.sentence].map((each) => each?.event));
-  const pinned = story ? kept : undefined;
-  const calls = scene.explanation && spanCallsOf(scene.columns, scene.explanation, requested, pinned);
-  const all = calls?.events ?? requested;
+  const calls = scene.explanation && spanCallsOf(scene.columns, scene.explanation);
   const isDrawn = (event: number): boolean => story || kept.has(event) || !isMechanics(scene, event);
   const anchor = step >= 0 ? step : firstFindingEvent(scene.explanation);
   const middle = firstWhere(0, all.length, (k) => all[k]! >= anchor);

@@ -1,65 +1,69 @@
-/** The sentences that begin the report of several requests. As in the list of a call, they state times and no cause. */
+/** Finds and words the call of one request that waited, or failed, while the others used its table, its key or its pool. */
 import { formatDuration } from '../../../base/wording/duration';
-import { truncatedLine } from '../../../base/wording/text';
 import { statementNameForms } from '../../../span-analysis/operation-names';
+import { conflictAmong } from '../../../span-analysis/overlaps/conflict';
 import { overlapsOf } from '../../../span-analysis/overlaps/overlaps';
 import { storeOf } from '../../../span-analysis/overlaps/store';
+import type { OrderNames, OrderWords } from '../../../span-analysis/follow/order-text';
 import type { ListedTrace } from '../../../span-analysis/trace-list';
 import { factsOf } from '../../../spans/facts/read-facts';
 import { isConnectionWait } from '../../../spans/queues';
 import { durationOf } from '../../../spans/span';
 import type { Span } from '../../../spans/span';
 import { hasFailed } from '../../../spans/span-error';
-import type { SpanTable } from '../../../trace/span-report/explanation';
-import { spanLabel } from '../../../trace/span-report/operation';
 import { overlapText } from '../../../trace/span-report/overlap-text';
-import type { OverlappingRequest } from '../../../trace/span-report/overlaps';
-import type { DrawnRequest } from '../../../trace/span-report/together';
-import { MAX_STATEMENT_CHARS, nameOf } from './steps';
+import type { Conflict, OverlappingRequest } from '../../../trace/span-report/overlaps';
 
-interface Drawn {
-  readonly traces: readonly ListedTrace[];
-  readonly requests: readonly DrawnRequest[];
-  /** The recorded span of each row of `table`. */
-  readonly recorded: readonly Span[];
-  readonly table: SpanTable;
-  /** True if `table` is that of a shared copy. The calls of the other requests then get their shortened names too. */
-  readonly isShared?: boolean;
+export interface OverlapFact {
+  readonly kind: Conflict | 'pool';
+  readonly call: Span;
+  /** The trace ID of the request of the call. */
+  readonly request: string;
+  /** What each other request did meanwhile, and its call. */
+  readonly others: readonly { readonly overlap: OverlappingRequest; readonly call: Span }[];
+}
+
+export interface StatementWords extends OrderWords {
+  /** Further sentences, for which the bar has no room. */
+  readonly details?: readonly string[];
 }
 
 /** Without a conflicting call, the subject is the longest wait for a connection. Returns none without an overlap. */
-export function* overlapFacts(
-  { traces, requests, recorded, table, isShared }: Drawn,
-  conflicting: Span | undefined,
-): Generator<void, string[]> {
-  const call = conflicting ?? recorded.filter(isConnectionWait).sort((a, b) => durationOf(b) - durationOf(a))[0];
-  const isCall = ({ trace, id }: Span): boolean => trace === call?.trace && id === call.id;
-  const row = recorded.findIndex(isCall);
-  if (call === undefined || row < 0) return [];
-  const own = requests.find(({ lane }) => lane === table.lane[row])!;
-  const { spans } = traces.find(({ summary }) => summary.trace === own.trace)!;
-  const listed = (yield* overlapsOf(spans, spans.findIndex(isCall), traces))?.requests ?? [];
-  if (listed.length === 0) return [];
+export function* overlapFactOf(requests: readonly ListedTrace[]): Generator<void, OverlapFact | undefined> {
+  const conflicting = conflictAmong(requests.map(({ spans }) => spans));
+  const waits = requests.flatMap(({ spans }) => spans.filter(isConnectionWait));
+  const call = conflicting?.span ?? waits.sort((a, b) => durationOf(b) - durationOf(a))[0];
+  const own = call && requests.find(({ spans }) => spans.includes(call));
+  if (call === undefined || own === undefined) return undefined;
+  const listed = (yield* overlapsOf(own.spans, own.spans.indexOf(call), requests))?.requests ?? [];
+  const others = listed.map((overlap) => {
+    const { spans } = requests.find(({ summary }) => summary.trace === overlap.summary.trace)!;
+    return { overlap, call: spans.find(({ id }) => id === overlap.span)! };
+  });
+  const kind = conflicting?.conflict ?? 'pool';
+  return others.length === 0 ? undefined : { kind, call, request: own.summary.trace, others };
+}
+
+/** As in the list of a call, the words state times and no cause. In a shared copy, a key is shortened. */
+export function overlapFactWords(
+  { call, request, others }: OverlapFact,
+  names: OrderNames,
+  isShared: boolean,
+): StatementWords {
   const us = durationOf(call) / 1000;
-  const subject = isConnectionWait(call)
-    ? 'The wait for a connection'
-    : `The call “${truncatedLine(spanLabel(table, row), MAX_STATEMENT_CHARS)}”`;
-  return [
-    `${subject} in ${own.laneName} (${own.name}) ${hasFailed(call) ? 'failed after' : 'took'} ${formatDuration(us)}.`,
-    ...listed.map((overlap) => {
-      const other = requests.find(({ trace }) => trace === overlap.summary.trace)!;
-      const label = isShared === true ? shortCallOf(overlap, traces) : overlap.call;
-      return `${nameOf(other)} (${other.name}): ${overlapText({ ...overlap, call: label }, us)}`;
-    }),
-  ];
+  const outcome = `${hasFailed(call) ? 'failed after' : 'took'} ${formatDuration(us)}`;
+  const subject = isConnectionWait(call) ? 'The wait for a connection' : `The call “${names.call(call)}”`;
+  const meanwhile = others.map(({ overlap, call: other }) => {
+    const label = isShared ? shortCallOf(other, overlap.call) : overlap.call;
+    return `${names.request(overlap.summary.trace).replace(/^r/, 'R')}: ${overlapText({ ...overlap, call: label }, us)}`;
+  });
+  const label = `the ${isConnectionWait(call) ? 'wait' : 'call'} of ${names.request(request)} ${outcome}`;
+  const text = `${subject} in ${names.request(request)} ${outcome}.`;
+  return meanwhile.length > 1 ? { label, text, details: meanwhile } : { label, text: `${text} ${meanwhile[0]!}` };
 }
 
 /** The label of any other call has only its verb and its table. */
-function shortCallOf({ summary, span, call }: OverlappingRequest, traces: readonly ListedTrace[]): string {
-  const { spans } = traces.find((each) => each.summary.trace === summary.trace)!;
-  const recorded = spans.find(({ id }) => id === span)!;
-  const query = factsOf(recorded).db?.query;
-  return query !== undefined && storeOf(recorded).isKeyValue
-    ? statementNameForms(query, factsOf(recorded)).short
-    : call;
+function shortCallOf(call: Span, label: string): string {
+  const query = factsOf(call).db?.query;
+  return query !== undefined && storeOf(call).isKeyValue ? statementNameForms(query, factsOf(call)).short : label;
 }

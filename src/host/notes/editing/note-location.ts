@@ -9,7 +9,7 @@ import { noteHeading, stepCaptions } from '../../../player/workspace/reader-note
 import type { NoteToWrite } from '../../../rpc/note-draft';
 import { sharedCopy } from '../../../sharing/shared-copy';
 import { authoredLinesOf } from '../../../trace/authored';
-import { referenceOf, togetherPartOf, traceReference } from '../../../trace/file-parts';
+import { referenceOf, traceReference } from '../../../trace/file-parts';
 import { explainedOf } from '../../../trace/span-report/explained';
 import { shownEventCaption } from '../../../trace/story/shown-caption';
 import { isBundled } from '../../bundled-files';
@@ -57,7 +57,7 @@ export function headingIn({ uri, step }: View, { trace, notes }: LiveRun, locati
 export function headingOf(run: NotedRun, location: NoteLocation, step?: View['step']): string | undefined {
   const caption = captionOf(run, location, step);
   const ofSpan = location.atSpan && traceReference(location.atSpan.trace);
-  const part = togetherPartOf(run.trace) ?? ofSpan ?? referenceOf(run.trace);
+  const part = ofSpan ?? referenceOf(run.trace);
   return part === undefined ? caption : headingWithPart(caption ?? formatLocationHeading(location), part);
 }
 

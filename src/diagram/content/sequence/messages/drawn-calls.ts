@@ -1,4 +1,4 @@
-/** The calls of a span trace as a sequence diagram draws them, with their loops. */
+/** The calls of a span trace as a sequence diagram draws them. */
 import type { Explanation } from '../../../../trace/span-report/explanation';
 
 export interface Call {
@@ -9,20 +9,8 @@ export interface Call {
   response: number;
 }
 
-export interface Loop {
-  /** The first span of each round. */
-  readonly spans: readonly number[];
-  /** Set if each round is one call. */
-  readonly calls?: readonly Call[];
-  readonly label: string;
-}
-
 export interface SpanCalls {
   readonly explanation: Explanation;
-  /** The events without those of the calls that a loop repeats. */
-  readonly events: readonly number[];
   /** Returns the call of an event of a message. */
   callOf(event: number): Call | undefined;
-  /** Returns the loop that an event is drawn in. */
-  loopOf(event: number): Loop | undefined;
 }

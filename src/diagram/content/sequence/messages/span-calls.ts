@@ -4,22 +4,11 @@ import type { Explanation } from '../../../../trace/span-report/explanation';
 import { KIND } from '../../../../trace/trace';
 import type { Columns } from '../../../../trace/trace';
 import type { Call, SpanCalls } from './drawn-calls';
-import { togetherLoops } from './together-loops';
 
-/** With `pinned`, the equal calls of several requests are folded unless they contain one of these events. */
-export function spanCallsOf(
-  columns: Columns,
-  explanation: Explanation,
-  events: readonly number[],
-  pinned: ReadonlySet<number | undefined> | undefined,
-): SpanCalls {
+export function spanCallsOf(columns: Columns, explanation: Explanation): SpanCalls {
   const spanOf = (event: number): number => owningSpan(columns, explanation, event);
   const calls = findCalls(columns, spanOf);
-  const callOf = (event: number): Call | undefined =>
-    sendOf(columns, event) < 0 ? undefined : calls.get(spanOf(event));
-  const { together } = explanation;
-  if (pinned === undefined || together === undefined) return { explanation, events, callOf, loopOf: () => undefined };
-  return { explanation, callOf, ...togetherLoops(explanation, together, calls, events, pinned) };
+  return { explanation, callOf: (event) => (sendOf(columns, event) < 0 ? undefined : calls.get(spanOf(event))) };
 }
 
 /** Returns the send of an event's message, or -1. */

@@ -1,16 +1,14 @@
-/** Adds what spans record to the lines of a sequence diagram: durations, failures and loops of equal calls. */
+/** Adds what spans record to the lines of a sequence diagram: durations and failures. */
 import { formatDuration } from '../../../../base/wording/duration';
 import { truncatedLine } from '../../../../base/wording/text';
 import { SPAN_FLAG, isUnrecovered } from '../../../../trace/span-report/explanation';
-import type { SpanTable } from '../../../../trace/span-report/explanation';
 import { spanLabel } from '../../../../trace/span-report/operation';
 import { reasonLabels } from '../../../../trace/span-report/reason-labels';
 import { hasTimes } from '../../../../trace/span-report/tree-rows';
 import { KIND } from '../../../../trace/trace';
 import type { Columns } from '../../../../trace/trace';
 import { sendOf } from './span-calls';
-import type { Call, Loop, SpanCalls } from './drawn-calls';
-import { createTogetherMarks } from './together-lines';
+import type { SpanCalls } from './drawn-calls';
 import { isLine } from '../statements';
 import type { Arrow, Note, SequenceContent, Statement } from '../statements';
 
@@ -22,15 +20,11 @@ export function withSpanFacts(content: SequenceContent, columns: Columns, calls:
   const statements = content.statements.map(annotate);
   const annotated = (line: Arrow | Note): Statement => statements[content.statements.indexOf(line)]!;
   const ring = content.ring && { ...content.ring, lines: content.ring.lines.map(annotated).filter(isLine) };
-  const { together } = calls.explanation;
-  if (together === undefined) return { ...content, statements, ring };
-  return { ...content, statements: statements.flatMap(createTogetherMarks(calls.explanation, together)) };
+  return { ...content, statements, ring };
 
   function annotate(statement: Statement): Statement {
     if (!isLine(statement) || statement.loop !== undefined || statement.events.length === 0) return statement;
-    const loop = calls.loopOf(statement.events[0]!);
-    const line = statement.is === 'arrow' ? annotateArrow(withToolName(statement), loop) : annotateNote(statement);
-    return loop === undefined ? line : { ...line, loop: loop.label };
+    return statement.is === 'arrow' ? annotateArrow(withToolName(statement)) : annotateNote(statement);
   }
 
   function annotateNote(note: Note): Note {
@@ -58,7 +52,7 @@ export function withSpanFacts(content: SequenceContent, columns: Columns, calls:
   }
 
   /** The response has the outcome of a call. The request has it if the caller received no response. */
-  function annotateArrow(arrow: Arrow, loop: Loop | undefined): Arrow {
+  function annotateArrow(arrow: Arrow): Arrow {
     const call = calls.callOf(arrow.events[0]!);
     // The call of a delivery is that of its publish, which has its own arrow.
     if (call === undefined || (arrow.signs?.isQueued === true && arrow.events[0] !== call.request)) return arrow;
@@ -68,7 +62,7 @@ export function withSpanFacts(content: SequenceContent, columns: Columns, calls:
       !hasFlag(call.span, SPAN_FLAG.abandoned) || spans.lane[call.span] === columns.node[call.response];
     const isAnswered = call.response >= 0 && endsWithResponse;
     if (sendOf(columns, arrow.events[0]!) !== (isAnswered ? call.response : call.request)) return arrow;
-    const duration = durationRange(spans, loop?.calls?.[0] === call ? loop.calls : [call]);
+    const duration = hasTimes(spans, call.span) ? formatDuration(spans.end[call.span]! - spans.start[call.span]!) : '';
     if (hasFlag(call.span, SPAN_FLAG.cancelled))
       return {
         ...arrow,
@@ -86,16 +80,7 @@ export function withSpanFacts(content: SequenceContent, columns: Columns, calls:
         ],
       };
     }
-    // An inner call of a loop has another duration in each round.
-    const isInner = loop !== undefined && loop.calls?.[0] !== call;
-    if (!isAnswered || isInner || duration === '') return arrow;
+    if (!isAnswered || duration === '') return arrow;
     return { ...arrow, paragraphs: [`${arrow.paragraphs.join(' ')} · ${duration}`] };
   }
-}
-
-/** Returns `8 ms` or `8 ms to 12 ms`, or '' if a time is missing. */
-function durationRange(spans: SpanTable, calls: readonly Call[]): string {
-  if (!calls.every(({ span }) => hasTimes(spans, span))) return '';
-  const durations = Float64Array.from(calls, ({ span }) => spans.end[span]! - spans.start[span]!).sort();
-  return [...new Set([formatDuration(durations[0]!), formatDuration(durations.at(-1)!)])].join(' to ');
 }

@@ -29,7 +29,7 @@ const indexes = new WeakMap<SpanTable, Brokers>();
 
 export function brokersOf(columns: Scene['columns'], explanation: Explanation): Brokers {
   if (!indexes.has(explanation.spans)) {
-    const calls = explanation.together === undefined ? callsOf(columns, explanation) : [];
+    const calls = callsOf(columns, explanation);
     const indexed = (kind: Call['kind'], event: 'request' | 'response'): Map<number, Call> =>
       new Map(calls.flatMap((call) => (call.kind === kind && call[event] >= 0 ? [[call[event], call]] : [])));
     indexes.set(explanation.spans, {

@@ -4,6 +4,7 @@ import type { DrawnCall } from '../../../../trace/incident/incident';
 import { operationLabelAt } from '../../../../trace/span-report/event-span';
 import { isUnrecovered } from '../../../../trace/span-report/explanation';
 import { generalLabel, operationName, spanLabel } from '../../../../trace/span-report/operation';
+import { ORDER_UNKNOWN } from '../../../../trace/span-report/together';
 import { KIND, labelOf } from '../../../../trace/trace';
 import type { Arrow, Note } from '../statements';
 import {
@@ -11,6 +12,7 @@ import {
   failureColour,
   failureText,
   hasSpanFlag,
+  requestPrefix,
   recordedEvents,
   runColour,
   shortLabel,
@@ -38,6 +40,7 @@ export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   // A call that fails at once, such as a refused connection, is no wait. Only the caller's own span records one.
   const isWait = call.handler < 0 ? isLong(context, call) : call.handler !== span;
   if (call.kind === 'call' && isWait && hasSpanFlag(context, span, 'abandoned')) return abandonedLines(context, call);
+  if (call.isOverlapped === true && call.response >= 0) return waitingLines(context, call);
   const failed = [span, call.kind === 'publish' ? -1 : call.handler].find((each) =>
     hasSpanFlag(context, each, 'failed'),
   );
@@ -54,12 +57,32 @@ export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
     const placed = requestLine(context, call, { status, remark, failure, events });
     return [{ ...placed, line: { ...placed.line, ...look } }];
   }
-  const paragraphs = [status, failure].filter((each) => each !== undefined);
+  const paragraphs = [status, failure]
+    .filter((each) => each !== undefined)
+    .map((text, n) => (n === 0 ? requestPrefix(context, span) : '') + text);
   const hasReply = call.response >= 0 || (call.kind === 'call' && call.from < 0);
   const end = hasReply
     ? replyLine(context, call, paragraphs)
     : endNote(context, call.handler, call.reason === undefined ? ['✕ handler fails'] : paragraphs);
   return [requestLine(context, call, {}), { ...end, line: { ...end.line, ...look } }];
+}
+
+/** Another request uses the callee meanwhile, so the reply has its own row, which shows what it has waited for. */
+function waitingLines(context: LineContext, call: DrawnCall): PlacedLine[] {
+  const { reason, span } = call;
+  const hasFailed = hasSpanFlag(context, span, 'failed');
+  const paragraphs = [
+    `${requestPrefix(context, span)}after ${spanDuration(context, span)}`,
+    ...(hasFailed ? [failureText(reason)] : []),
+  ];
+  const [request, reply] = [requestLine(context, call, {}), replyLine(context, call, paragraphs)];
+  const wait: BarStart = { party: call.from, until: reply.rank, look: 'waiting', colour: runColour(context, call) };
+  const failure = hasFailed && { colour: failureColour(context, span), hasFailed };
+  const line = { ...reply.line, ...failure };
+  return [
+    { ...request, bars: [...request.bars!, wait] },
+    { ...reply, line },
+  ];
 }
 
 /** The caller waits until it gives up. The callee may still finish, and its reply then ends in a cross. */
@@ -70,7 +93,7 @@ function abandonedLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   const duration = spanDuration(context, span);
   const verb = hasSpanFlag(context, span, 'cancelled') ? 'cancelled' : 'no response';
   const paragraphs = [
-    duration === '' ? verb : `${verb} after ${duration}`,
+    requestPrefix(context, span) + (duration === '' ? verb : `${verb} after ${duration}`),
     ...(reason === undefined ? [] : [failureText(reason)]),
   ];
   const note = endNote(context, span, paragraphs, call.from);
@@ -122,7 +145,9 @@ function requestLine(
   const queued =
     kind === 'call' ? undefined : queueLabel(scene.columns, explanation, call, context.equalSpans(span, start));
   const name = shortLabel(queued?.name ?? callName(context, call));
-  const remarks = [...(queued?.remarks ?? []), remark].filter(Boolean).join(', ');
+  const remarks = [...(queued?.remarks ?? []), call.attempt, remark, call.isUnordered && ORDER_UNKNOWN]
+    .filter(Boolean)
+    .join(', ');
   const parts = [status === undefined ? name : `${name} → ${status}`, remarks].filter(Boolean);
   // An error has its own line, whereas a bare failure is one more remark.
   const errors = failure !== undefined && call.reason !== undefined ? [failure] : [];
@@ -229,9 +254,13 @@ function endEvents({ explanation, scene }: LineContext, { handler, kind, respons
 }
 
 function statusOf({ explanation, scene }: LineContext, { response, span }: DrawnCall): string | undefined {
-  const status =
-    response < 0 ? (span === explanation.root ? explanation.status : undefined) : labelOf(scene.columns, response);
+  const status = response < 0 ? requestStatus(explanation, span) : labelOf(scene.columns, response);
   return status === undefined || status === NO_STATUS ? undefined : shortLabel(status);
+}
+
+function requestStatus({ root, status, together }: LineContext['explanation'], span: number): string | undefined {
+  if (together !== undefined) return together.requests.find((request) => request.span === span)?.status;
+  return span === root ? status : undefined;
 }
 
 /** A call can fail after a successful response, and its status then does not show the failure. */
@@ -241,7 +270,9 @@ function isErrorStatus(status: string | undefined): boolean {
 
 /** A row that stands for several rounds has no single duration. */
 export function isLong(context: LineContext, { kind, span }: Pick<DrawnCall, 'kind' | 'span'>): boolean {
-  const { root, spans, summary } = context.explanation;
-  if (kind !== 'call' || span === root || context.equalSpans(span, spans.firstEvent[span]!) !== undefined) return false;
-  return spans.end[span]! - spans.start[span]! >= Math.max(LONG_CALL.minUs, LONG_CALL.share * summary.us);
+  const { root, spans, summary, together } = context.explanation;
+  const request = together?.requests[together.requestOfSpan[span]! - 1] ?? { span: root, us: summary.us };
+  if (kind !== 'call' || span === request.span || context.equalSpans(span, spans.firstEvent[span]!) !== undefined)
+    return false;
+  return spans.end[span]! - spans.start[span]! >= Math.max(LONG_CALL.minUs, LONG_CALL.share * request.us);
 }

@@ -44,9 +44,9 @@ export function incidentContent(
   part: IncidentPart,
   maxLines = MAX_LINES,
 ): IncidentContent {
-  const { laneOrder, requestOfSpan } = part;
+  const { laneOrder } = part;
   const incident = incidentOfPart(scene.columns, scene.info.header, explanation, part);
-  const context = createLineContext(scene, explanation, incident, requestOfSpan);
+  const context = createLineContext(scene, explanation, incident);
   const { parties } = context;
   const own = [
     ...incident.work.flatMap((work) => workLines(context, work)),

@@ -15,9 +15,6 @@ export interface IncidentChoice {
   readonly opened?: readonly number[] | undefined;
 }
 
-/** Returns the number of a span's request, if the diagram has several requests. The first is 1. */
-export type RequestOfSpan = (span: number) => number | undefined;
-
 export interface IncidentPart {
   /** A finished selection. Without it, the other fields select one. */
   readonly incident?: Incident | undefined;
@@ -27,10 +24,14 @@ export interface IncidentPart {
   readonly notes?: readonly { readonly event: number }[];
   readonly hiddenLanes?: readonly string[] | undefined;
   readonly laneOrder?: readonly string[] | undefined;
-  readonly requestOfSpan?: RequestOfSpan | undefined;
 }
 
-export function incidentOfPart(columns: Columns, { nodes }: TraceHeader, whole: Explanation, part: IncidentPart): Incident {
+export function incidentOfPart(
+  columns: Columns,
+  { nodes }: TraceHeader,
+  whole: Explanation,
+  part: IncidentPart,
+): Incident {
   if (part.incident !== undefined) return part.incident;
   const { focusSpan, hiddenLanes = [], incidentChoice = {}, notes = [] } = part;
   const explanation = focusSpan === undefined ? whole : runToEnd(focusOn(whole, focusSpan));

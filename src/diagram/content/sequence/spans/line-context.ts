@@ -5,13 +5,13 @@ import { truncatedLine } from '../../../../base/wording/text';
 import type { DrawnCall, Incident, RepeatFold } from '../../../../trace/incident/incident';
 import { SPAN_FLAG, isUnrecovered } from '../../../../trace/span-report/explanation';
 import type { Explanation } from '../../../../trace/span-report/explanation';
+import { requestName } from '../../../../trace/span-report/together';
 import { hasTimes } from '../../../../trace/span-report/tree-rows';
 import { labelOf } from '../../../../trace/trace';
 import { hasTime } from '../../../scene/scene';
 import type { Scene } from '../../../scene/scene';
 import { movedEventsOf } from '../messages/call-order';
 import type { FoldTarget } from '../rows';
-import type { RequestOfSpan } from './incident-part';
 import { createParties } from './parties';
 import type { Parties } from './parties';
 
@@ -20,7 +20,8 @@ export interface LineContext {
   readonly explanation: Explanation;
   readonly incident: Incident;
   readonly parties: Parties;
-  readonly requestOf: RequestOfSpan;
+  /** Returns the number of a span's request, if the diagram has several requests. The first is 1. */
+  requestOf(span: number): number | undefined;
   rankOf(event: number): number;
   timeOf(event: number): number | undefined;
   /** Returns whether a call or a span that is drawn lies inside a span. */
@@ -40,12 +41,7 @@ export const WARNING_COLOUR = 'owner-4';
 const MAX_LABEL_CHARS = 70;
 const MAX_REASON_CHARS = 120;
 
-export function createLineContext(
-  scene: Scene,
-  explanation: Explanation,
-  incident: Incident,
-  requestOf: RequestOfSpan = () => undefined,
-): LineContext {
+export function createLineContext(scene: Scene, explanation: Explanation, incident: Incident): LineContext {
   const { columns } = scene;
   const moved = movedEventsOf(columns, explanation);
   /** The spans around the drawn ones, each with the execution of its first call that has one. */
@@ -70,7 +66,7 @@ export function createLineContext(
     scene,
     explanation,
     incident,
-    requestOf,
+    requestOf: (span) => explanation.together?.requestOfSpan[span] || undefined,
     parties: createParties(columns, explanation),
     rankOf: (event) => moved.get(event)?.rank ?? event,
     timeOf: (event) => (event >= 0 && hasTime(scene, event) ? columns.t[event] : undefined),
@@ -99,6 +95,12 @@ export function runColour(
   const request = requestOf(call.span);
   if (request === undefined && call.isContext === true) return 'muted';
   return RUN_COLOURS[(request === undefined ? (call.execution ?? 0) : request - 1) % RUN_COLOURS.length]!;
+}
+
+/** Only the arrow of a call has a disc with the number of its request, so a reply and a note begin with that number. */
+export function requestPrefix({ requestOf }: LineContext, span: number): string {
+  const request = requestOf(span);
+  return request === undefined ? '' : `${requestName(request)}: `;
 }
 
 export function failureColour({ explanation: { spans } }: LineContext, span: number): string {

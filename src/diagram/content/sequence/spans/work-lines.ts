@@ -14,6 +14,7 @@ import {
   failureText,
   hasSpanFlag,
   recordedEvents,
+  requestPrefix,
   runColour,
   shortLabel,
   spanDuration,
@@ -40,10 +41,10 @@ export function workLines(context: LineContext, { reason, span }: DrawnWork): Pl
       isContext: false,
       reason,
     });
-  const name = shortLabel(spanLabel(spans, span));
+  const name = requestPrefix(context, span) + shortLabel(spanLabel(spans, span));
   const hasFailed = hasSpanFlag(context, span, 'failed');
   const fold = context.foldIn(span);
-  const signs = { fold, request: context.requestOf(span) };
+  const signs = { fold };
   const isHandler = context.hasInnerLines(span) || fold !== undefined;
   const outcome = hasFailed || reason !== undefined ? [failureText(reason)] : [];
   const failure = outcome.length > 0 && { colour: failureColour(context, span), hasFailed: isUnrecovered(spans, span) };
@@ -73,6 +74,12 @@ export function workLines(context: LineContext, { reason, span }: DrawnWork): Pl
     us: timeOf(first),
     bars: isHandler && entersLane(spans, span) ? [bar] : [],
   };
+  // Other requests act during the wait, so its end has its own row.
+  if (explanation.together !== undefined && !failure && !isHandler && isLong(context, { kind: 'call', span }))
+    return [
+      { ...start, bars: [{ ...bar, look: 'waiting' }], line: { ...line, events: [first], paragraphs: [name] } },
+      endNote(context, span, [`${name} ends after ${spanDuration(context, span)}`]),
+    ];
   // The failure of an inner line explains that of the span around it.
   const isExplained = reason === undefined && context.incident.result?.span !== span;
   if (!failure || isExplained)
