@@ -7,7 +7,7 @@ import type { ListedTrace } from '../span-analysis/trace-list';
 import type { FollowedTraces, Identifier } from '../trace/identifier';
 import type { ReceiverRequest } from './receiving';
 
-export interface IdentifierFollower {
+interface IdentifierFollower {
   readonly identifier: Identifier | undefined;
   /** Shows the first requests of an identifier. `from` is the trace in which the user has chosen it. */
   start(identifier: Identifier, from: string | undefined): FollowedTraces;

@@ -187,7 +187,7 @@ export function createLiveTraces(
     if (reason !== undefined) return snapshot([], [reason]);
     const stated = entries.flatMap(({ spans }) => truncatedTraceNotes(spans));
     const holes = [...new Set([...stated, ...linkHoles]), ...(rejected > 0 ? [rejectedText(rejected)] : [])];
-    if (companions.length > 0) return togetherSnapshotOf(entries, index.all(), holes);
+    if (companions.length > 0) return togetherSnapshotOf(entries, index.all(), holes, follower.identifier);
     const picture = snapshot(entry.members, holes, { explain: { others } });
     explained = picture.explained && { spans: entry.spans, explanation: picture.explained.explanation };
     return picture;

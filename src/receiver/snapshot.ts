@@ -12,6 +12,7 @@ import type { Span } from '../spans/span';
 import { createTraceBuilder } from '../trace/builder';
 import type { TraceBuilder } from '../trace/builder';
 import { statedTraceHoles } from '../formats/spans/truncated-trace';
+import type { Identifier } from '../trace/identifier';
 import { explainedOf } from '../trace/span-report/explained';
 import type { Trace } from '../trace/trace';
 import type { LiveSnapshot } from './receiving';
@@ -28,10 +29,11 @@ export function togetherSnapshotOf(
   traces: readonly ListedTrace[],
   others: readonly ListedTrace[],
   inputHoles: readonly string[],
+  followed?: Identifier,
 ): LiveSnapshot {
   const spans = traces.flatMap((trace) => trace.spans);
   return mappedSnapshot(spans, inputHoles, (builder, holes) =>
-    runToEnd(mapTogether(traces, builder, { ...holes, others })),
+    runToEnd(mapTogether(traces, builder, { ...holes, others, followed })),
   );
 }
 

@@ -38,6 +38,15 @@ it('draws and exports those requests', async () => {
   expect(readFileSync(page, 'utf8').includes('UPDATE shipments')).toBe(true);
 });
 
+it('publishes the value only if it is quoted', async () => {
+  const shop = file('private.json', encodeShop(generateShop(0, 'read-then-fill').spans));
+  const picture = async (...options: string[]): Promise<string> =>
+    (await faultline('convert', shop, '--follow', 'order 1101', '--to', 'mermaid', '--story', ...options)).out;
+  const unquoted = await picture();
+  expect([unquoted.includes('after an older read'), unquoted.includes('1101')]).toEqual([true, false]);
+  expect(await picture('--quote')).toContain('order 1101');
+});
+
 it.for([['explain'], ['convert', '--to', 'svg'], ['export', '--out', pathOf('none.html')]])(
   '%s lists the candidates of an ambiguous or unknown value',
   async ([command, ...options]) => {

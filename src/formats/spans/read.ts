@@ -26,6 +26,7 @@ import type { TraceGroups } from '../../spans/trace-groups';
 import type { Log, Span } from '../../spans/span';
 import { togetherReference } from '../../trace/file-parts';
 import type { FilePart } from '../../trace/file-parts';
+import type { Identifier } from '../../trace/identifier';
 import { chooseTrace } from './span-file';
 import type { ChosenTrace, SpanFile } from './span-file';
 import { MAX_FILE_SPANS, TOO_MANY_SPANS } from './span-limit';
@@ -46,6 +47,8 @@ export interface SpanReadOptions extends ReadOptions {
   readonly part?: string | undefined;
   /** An identifier as a user gives it. Its first requests are read, in place of `part`. */
   readonly follow?: string | undefined;
+  /** The identifier for which the user has opened `part`. */
+  readonly followed?: Identifier | undefined;
   /** Receives the content of the file. The reader then builds no events, and its problems are no longer meaningful. */
   readonly onSpans?: (file: SpanFile) => void;
 }
@@ -107,11 +110,16 @@ export function createSpansReader<T = JsonStream>(
  * Returns a reader that needs no input, and builds another part of the file of a trace from its parsed spans. `missing`
  * are the notes of the trace's reader. Undefined if the trace has no spans.
  */
-export function otherPartReader(trace: Trace, missing: readonly string[], part: string): TraceReader | undefined {
+export function otherPartReader(
+  trace: Trace,
+  missing: readonly string[],
+  part: string,
+  followed?: Identifier,
+): TraceReader | undefined {
   const earlier = partsOfTraces.get(trace);
   if (earlier === undefined) return undefined;
   const { recording, ownNotes } = earlier;
-  const options = { ...earlier.options, execution: 1, trace: undefined, follow: undefined, part };
+  const options = { ...earlier.options, execution: 1, trace: undefined, follow: undefined, part, followed };
   const ofFile = missing.filter((note) => !ownNotes.has(note));
   const { holes, recordedHoles = [] } = trace;
   return createReader(recording.source, options, bytesInput(), function* read(_, context) {
@@ -143,8 +151,9 @@ function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: Rea
     if (holes.length > 0) addHoles(holes, statedTraceHoles(group), context);
   };
   const ordered = listed?.map((trace) => trace.spans) ?? groups;
-  const part = options.follow === undefined ? options.part : yield* followedPart(options.follow, recording, context);
-  if (part === undefined && options.follow !== undefined) return;
+  const wanted = options.follow === undefined ? options : yield* followedPart(options.follow, recording, context);
+  if (wanted === undefined) return;
+  const { part, followed } = wanted;
   const named = part === undefined ? undefined : groupsOfReference(ordered.map(traceIdsOf), part);
   const choice = requestedTrace(ordered, options.trace, named, labels, context);
   if (choice === undefined) return;
@@ -162,7 +171,12 @@ function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: Rea
     const requests = named.map((index) => listed[index]!);
     for (const request of requests) addTraceHoles(request.spans);
     const holes = context.holes();
-    const notes = yield* mapTogether(requests, context.builder, { others: listed, holes, onHole: context.hole });
+    const notes = yield* mapTogether(requests, context.builder, {
+      others: listed,
+      followed,
+      holes,
+      onHole: context.hole,
+    });
     return notes.forEach(context.note);
   }
   const earlierInput = memoize<void, { spans: Span[]; logs: Log[]; isWholeFile: boolean }>(() => {
@@ -217,13 +231,14 @@ function* followedPart(
   typed: string,
   recording: ParsedSpans,
   context: ReadContext,
-): Generator<void, string | undefined> {
+): Generator<void, Pick<SpanReadOptions, 'part' | 'followed'> | undefined> {
   const all = recording.listed ?? (yield* listTraces(recording.groups, recording.logs));
   const identifier = yield* resolveIdentifier(typed, all);
   if (typeof identifier === 'string') return void context.error(identifier);
-  const { traces, message } = yield* createIdentifierSearch(all).follow(identifier);
-  if (message !== undefined) context.note(message);
-  return togetherReference(traces);
+  const { traces } = yield* createIdentifierSearch(all).follow(identifier);
+  // A shared page has the notes, so this one has no value.
+  if (traces.length === 1) context.note('Only one request records the identifier.');
+  return { part: togetherReference(traces), followed: identifier };
 }
 
 function holesOfGroup(group: readonly Span[], { linkHoleOf }: TraceGroups): string[] {

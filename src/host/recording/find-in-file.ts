@@ -34,6 +34,6 @@ export async function followInFile(file: OpenTrace, identifier: Identifier, from
   const search = file.run?.trace.filePart?.identifiers;
   const followed = search && (await resultOf(search.follow(identifier, from)));
   if (followed === undefined) return;
-  if (followed.traces.length > 0) file.showPart(togetherReference(followed.traces));
+  if (followed.traces.length > 0) file.showPart(togetherReference(followed.traces), identifier);
   showFollowMessage(followed);
 }

@@ -27,7 +27,7 @@ interface Timed {
   readonly end: number;
 }
 
-export const MAX_FIRST_REQUESTS = 4;
+const MAX_FIRST_REQUESTS = 4;
 const MAX_WRITERS = 3;
 /** With more requests, each is compared only with the writers that are running, and with the last one. */
 const MAX_FOR_ALL_PAIRS = 30;

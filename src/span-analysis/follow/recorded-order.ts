@@ -11,7 +11,7 @@ import { requestIdentifiers, requestSubjects } from './request-identifiers';
 import { isWrite, storeUses } from './store-uses';
 import { unconsumedFacts } from './unconsumed-messages';
 
-export interface RecordedOrder {
+interface RecordedOrder {
   /** The identifier that all the requests have. */
   readonly identifier: Identifier | undefined;
   /** The other requests that have it, in the order of their start. */

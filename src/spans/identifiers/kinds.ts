@@ -2,7 +2,7 @@
 import { memoize } from '../../base/structures/memoize';
 import { anyOf } from '../patterns';
 
-export interface NamedKind {
+interface NamedKind {
   readonly kind: string;
   /** True if the name ends like `id`, so that its value names a thing, and is not just a property of one. */
   readonly isId: boolean;

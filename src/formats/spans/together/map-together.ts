@@ -10,6 +10,7 @@ import type { Process } from '../../../spans/span';
 import { rootOf } from '../../../spans/trace-groups';
 import type { TraceBuilder } from '../../../trace/builder';
 import { togetherReference } from '../../../trace/file-parts';
+import type { Identifier } from '../../../trace/identifier';
 import { explainedOf } from '../../../trace/span-report/explained';
 import type { Explanation, Finding } from '../../../trace/span-report/explanation';
 import { isNeutral } from '../../../trace/span-report/finding-kinds';
@@ -29,6 +30,8 @@ import { statementsOf, wordStatements } from './statements';
 interface TogetherOptions extends Pick<MapOptions, 'holes' | 'onHole'> {
   /** All traces of the recording. */
   readonly others: readonly ListedTrace[];
+  /** Chooses the title, and the requests to offer, if the traces share several identifiers. */
+  readonly followed?: Identifier | undefined;
 }
 
 const MAX_OFFERED_REQUESTS = 20;
@@ -44,7 +47,7 @@ const EMPTY_PATH: Explanation['path'] = {
 export function* mapTogether(
   traces: readonly ListedTrace[],
   builder: TraceBuilder,
-  { others, ...options }: TogetherOptions,
+  { others, followed, ...options }: TogetherOptions,
 ): Generator<void, readonly string[]> {
   const joined = joinRequests(traces);
   const notes = yield* mapSpans(joined.spans, builder, { ...options, logs: joined.logs, explain: { others } });
@@ -53,7 +56,7 @@ export function* mapTogether(
     ...explained.explanation,
     spans: withCallLabels(builder.trace, explained.explanation.spans, joined.spans),
   };
-  const order = yield* recordedOrder(joined.requests, others);
+  const order = yield* recordedOrder(joined.requests, others, followed);
   const statements = statementsOf(joined, order.facts, yield* overlapFactOf(joined.requests));
   const findings = repeatsInOneRequest(whole.findings, joined).slice(0, 1);
   const statedIn = (explanation: Explanation, isShared: boolean): TogetherStatements => {
