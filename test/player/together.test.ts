@@ -25,7 +25,7 @@ function noteOn(part: string, text: string): string {
 /** The lane in its rule is that of a request, as in a stored note of a diagram with such lanes. */
 function noteOnUpdate(part: string, text: string): string {
   const rule = 'At the first send of `"UPDATE events SET seats = seats - ?"` from `"request 2"` to `"postgresql"`';
-  const span = `(client span ${spanIdOf(0)}: request sent)`;
+  const span = `(client span ${spanIdOf(0)} of trace ${traceIdOf(1)}: request sent)`;
   return `## The update (in ${part}) ${span} <!-- ${rule} -->\n\n*— Anna*\n\n${text}\n\n`;
 }
 

@@ -13,7 +13,7 @@ import type { Quoted } from '../../src/sharing/quotations';
 import { quotationsOf, sharedCopy } from '../../src/sharing/shared-copy';
 import { togetherReference } from '../../src/trace/file-parts';
 import { sharedExplanationOf } from '../../src/trace/shared-trace';
-import { ownerReportMarkdown, reportMarkdown } from '../../src/trace/span-report/report';
+import { ownerReportMarkdown, reportLines, reportMarkdown } from '../../src/trace/span-report/report';
 import { labelOf } from '../../src/trace/trace';
 import type { Trace } from '../../src/trace/trace';
 import { root } from '../bundled';
@@ -85,8 +85,9 @@ test('a report has the shortened name of a queue or a database, and keeps the ad
   const lanes = ['shop', 'mysql tenant_… (1)', 'mysql tenant_… (2)', 'orders.…', '10.0.0.123:8080', 'office365'];
   expect(sharedCopy(trace).header.nodes.map(({ id }) => id)).toEqual(lanes);
   expect(JSON.stringify([sharedCopy(trace).header, sharedExplanationOf(sharedCopy(trace))])).not.toMatch(/[_.]4821/);
-  expect(lanes.filter((lane) => !sharedReport(trace).includes(lane))).toEqual([]);
-  expect(sharedReport(trace, 'names')).toContain('mysql tenant_48214');
+  const report = (quoted?: 'names'): string => reportLines(sharedExplanationOf(sharedCopy(trace, quoted))!).join();
+  expect(lanes.filter((lane) => !report().includes(lane))).toEqual([]);
+  expect(report('names')).toContain('mysql tenant_48214');
 });
 
 test('a restored name is that of the owner’s row, and the other names keep their numbers', () => {

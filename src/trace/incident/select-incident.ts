@@ -61,7 +61,7 @@ export function selectIncident(columns: Columns, explanation: Explanation, optio
     callCount: all.callCount,
     foldedLanes: [...foldedLanes].filter((lane) => lane >= 0 && !drawnLanes.has(lane)).sort((a, b) => a - b),
     result,
-    steps: incidentSteps(all, outline, lead, result),
+    steps: incidentSteps(all, outline, lead, result, pinned),
   };
 }
 

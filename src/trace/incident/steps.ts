@@ -21,6 +21,7 @@ export function incidentSteps(
   { drawn, repeats }: Outline,
   lead: Lead | undefined,
   result: IncidentResult | undefined,
+  pinned: readonly number[],
 ): IncidentStep[] {
   const counts = new Map(repeats.flatMap(({ rounds }) => rounds[0]!.map((row) => [row, rounds.length] as const)));
   const happenings =
@@ -32,12 +33,10 @@ export function incidentSteps(
           text: rowCaption(all, row, counts.get(row)),
         }))
       : happeningsOf(all, drawn, lead, counts);
-  const steps = merged(
-    happenings
-      .map((each) => stepAt(all, each.row, eventAt(all, each.row, each), each.span, each.text))
-      .filter(({ events }) => events[0]! >= 0)
-      .sort((a, b) => a.events[0]! - b.events[0]!),
-  );
+  const told = happenings
+    .map((each) => stepAt(all, each.row, eventAt(all, each.row, each), each.span, each.text))
+    .filter(({ events }) => events[0]! >= 0);
+  const steps = merged([...told, ...notedSteps(all, told, pinned)].sort((a, b) => a.events[0]! - b.events[0]!));
   const marked = result && all.ofSpan[result.span];
   if (marked === undefined || result!.event < 0) return steps;
   const { event, span } = result!;
@@ -45,6 +44,18 @@ export function incidentSteps(
     steps.find(({ events }) => events[0] === event) ??
     stepAt(all, marked, event, span, rowCaption(all, marked, counts.get(marked)));
   return [...steps.filter((step) => step !== last), last];
+}
+
+/** An event with a note is a step, so that a reader who steps through the diagram meets each note. */
+function notedSteps(all: Rows, told: readonly IncidentStep[], pinned: readonly number[]): IncidentStep[] {
+  const events = new Set(told.flatMap((step) => step.events));
+  return pinned.flatMap((event) => {
+    const row = events.has(event) ? undefined : rowAtEvent(all, event);
+    if (row === undefined) return [];
+    const step = stepAt(all, row, event, row.span, rowCaption(all, row));
+    for (const each of step.events) events.add(each);
+    return step;
+  });
 }
 
 /** Returns the caption of a row that is no step. A log line has none. */
