@@ -44,7 +44,7 @@ it('publishes the value only if it is quoted', async () => {
     (await faultline('convert', shop, '--follow', 'order 1101', '--to', 'mermaid', '--story', ...options)).out;
   const unquoted = await picture();
   expect([unquoted.includes('after an older read'), unquoted.includes('1101')]).toEqual([true, false]);
-  expect(await picture('--quote')).toContain('order 1101');
+  expect(await picture('--quote-names')).toContain('order 1101');
 });
 
 it.for([['explain'], ['convert', '--to', 'svg'], ['export', '--out', pathOf('none.html')]])(
