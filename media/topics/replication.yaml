@@ -208,10 +208,14 @@ leaderless replication:
   related: [Dynamo, Cassandra, Riak, Voldemort]
   start: quorum-small
 quorum reads and writes:
-  aliases: [quorum, read quorum, write quorum, quorum condition, quorum consistency, quorums for reading and writing, w + r > n, r + w > n, tunable consistency]
+  aliases: [quorum, read quorum, write quorum, quorum consistency, quorums for reading and writing, tunable consistency]
   russian: [кворум, кворум чтения, кворум записи, чтение и запись по кворуму, операции записи и чтения по кворуму]
   related: [consistency level, replication factor, ScyllaDB]
   start: quorum-small
+quorum condition:
+  aliases: [w + r > n, r + w > n]
+  russian: [условие кворума]
+  start: quorum-majority
 stale read:
   aliases: [stale data, stale value]
   russian: [устаревшее чтение, устаревшие данные]

@@ -178,6 +178,11 @@ describe('the lines', () => {
       /promised = 5\n.*Accepted 4: “blue” \(waited 30 ms for the disk\)/,
     ));
 
+  test('say why a response stands below the rejection of a later request', () =>
+    expect(storyText('paxos-duel-backoff')).toMatch(
+      /rejects: 2 #60; 3\n[^]*Promise 3: no value \(waited 30 ms for the disk\)/,
+    ));
+
   test('have the background of an outage only in an export', () => {
     const { trace } = storyNamed('replication-asynchronous');
     const [exported, viewed] = [{}, { viewPx: 800 }].map((view) => sequenceFor(trace, { ...storyOf(trace), ...view }));

@@ -57,6 +57,13 @@ async function finish(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
+test('a jump to the ending does not finish a lesson, even if Next leads there again', async () => {
+  const page = await open(FIRST);
+  for (const key of ['End', 'Shift+Enter', 'Enter']) await page.keyboard.press(key);
+  await page.locator('.lesson-ending').waitFor();
+  expect(await finishedCount(await open('contents'))).toBe(0);
+});
+
 /** Opens a lesson in a new tab, and looks for the feedback on a choice at its question. */
 async function hasAnswer(id: string): Promise<boolean> {
   const page = await open(`${id}/1`);

@@ -148,6 +148,8 @@ describe('a response that the client misses', () => {
   });
 
   test.for<readonly [name: string, id: string, changes: Change[]]>([
+    ['it was lost before the crash of its sender', 'reply-lost', [crash('shop', 109)]],
+    ['it was sent before the crash of its sender', 'reply-lost', [crash('shop', 31)]],
     ['the verdict names its loss', 'commit-all-yes', [lose({ type: 'Result' })]],
     ['the verdict names its delay', 'commit-all-yes', [delay({ type: 'Result' }, 60_000)]],
     ['no server gets the request', 'reply-lost', [crash('shop', 1)]],

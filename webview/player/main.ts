@@ -1,7 +1,7 @@
 /** The entry point of the exported player. If it cannot start, the file shows its handout. */
 import { render } from 'lit';
 import type { Deck } from '../../src/player/deck';
-import { NEXT_LABELS } from '../ui/lesson/next-label';
+import { NEXT_HINT, NEXT_LABELS } from '../ui/lesson/next-label';
 import { followFragment, updateFragment } from './address';
 import { exitOf } from './chapter/chapter-pages';
 import { loadDeck } from './embedded';
@@ -77,6 +77,7 @@ function start(deck: Deck): void {
     const nextName = nextNameOf(player);
     const hasNext = player.ownPage === 'summary' || player.canMove(1);
     stepBar.show({ step, count, hasBack: player.canMove(-1), hasNext, nextName, time: player.time });
+    stepBar.next.title = player.allowed?.next === 'stop' && player.stops !== undefined ? NEXT_HINT : '';
     showSliderMarks(player);
     layOutSide(root, player);
     const stages = [...root.querySelectorAll<HTMLElement>('.p-stage')];

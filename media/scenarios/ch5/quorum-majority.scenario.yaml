@@ -3,7 +3,7 @@ faultline: 1
 extend: quorum-small.scenario.yaml
 title: "Overlapping quorums: a read sees the acknowledged write"
 about: With three replicas, alice’s write and bob’s read each wait for two responses. replica-2 is in both quorums, so bob reads the write.
-topics: [quorum reads and writes, leaderless replication]
+topics: [quorum reads and writes, leaderless replication, quorum condition]
 covers: [R14]
 params: { w: 2, r: 2 }
 # Without anti-entropy, a replica stays stale after a lost message or a crash.
@@ -33,19 +33,19 @@ controls:
 notes:
   - at: { kind: deliver, type: Stored, from: replica-1 }
     see: ch5/quorums#read-and-write-quorums
-    text: replica-1 has responded, as before. But now w = 2, so alice waits for a second replica.
+    text: replica-1 has responded. But w = 2, so alice waits for a second replica.
     highlight:
       phrase: replica-1 has responded
   - at: { kind: return, node: alice }
     see: ch5/quorums#read-and-write-quorums
-    text: replica-2 completes the write quorum. alice has waited 110 ms instead of 20 ms.
+    text: replica-2 completes the write quorum. alice has waited 110 ms. With w = 1, she would have waited only 20 ms.
     highlight:
       phrase: replica-2 completes the write quorum
       events: [{ kind: deliver, type: Stored, from: replica-2 }]
       votes: [{ at: { kind: quorum, node: alice, reached: true }, voters: [replica-2] }]
   - at: { kind: deliver, type: Value, from: replica-3 }
     see: ch5/quorums#read-and-write-quorums
-    text: bob’s first response is “no value” again. But now r = 2, so he needs a second response.
+    text: bob’s first response is “no value”, because replica-3 has not received the write yet. But r = 2, so he needs a second response.
     highlight:
       phrase: bob’s first response is “no value”
   - at: { kind: return, node: bob }

@@ -43,7 +43,7 @@ notes:
       phrase: drops the heartbeat to db-1
   - at: { kind: violation, name: one-leader }
     see: ch5/failover#split-brain
-    text: After its timeout, the monitor starts a failover and promotes db-2. Nothing has stopped db-1, so there are now two leaders. This is called *split brain*.
+    text: After its timeout, the monitor starts a failover and promotes db-2. Each promotion increments the *epoch*, the number of the leadership period. Nothing has stopped db-1, so there are now two leaders. This is called *split brain*.
     highlight:
       phrase: two leaders
       values:

@@ -19,6 +19,8 @@ verdict:
   highlight:
     phrase: The coordinator crashed before it decided
     events: [{ kind: crash }]
+labels:
+  - { sends: 'Yes', say: "{$node}: Yes" }
 notes:
   - at: { kind: deliver, type: Prepare, from: tm, to: a }
     see: ch7/atomic-commit#in-doubt-transactions

@@ -30,7 +30,7 @@ controls:
 notes:
   - at: { kind: return, node: ben, name: read }
     see: ch7/isolation#write-skew
-    text: The database uses *snapshot isolation*, so each transaction reads from its own snapshot. anna and ben both read that two doctors are on call, so each may leave.
+    text: Each transaction begins with `SELECT … WHERE on_call`. With *snapshot isolation*, it reads from its own snapshot. anna and ben both read that two doctors are on call, so each may leave.
     highlight:
       phrase: both read that two doctors are on call
       events:
@@ -38,7 +38,7 @@ notes:
         - { kind: deliver, type: Done, node: ben }
   - at: { kind: deliver, type: Update, from: ben, to: db }
     see: ch7/isolation#write-skew
-    text: anna has updated her own row, and ben now updates his. Each update invalidates what the other doctor has read.
+    text: anna has updated her own row, and ben now updates his, with `UPDATE … SET on_call = false`. Each update invalidates what the other doctor has read.
     highlight:
       phrase: anna has updated her own row, and ben now updates his
       events:

@@ -32,7 +32,7 @@ panels:
 verdict:
   at: { kind: timer, name: timeout }
   text: All three faults cause the same timeout, so alice can’t tell whether she was charged.
-  result: the outcome is unknown
+  result: the outcome is unknown in each run
   remedy: false
   highlight:
     phrase: the same timeout

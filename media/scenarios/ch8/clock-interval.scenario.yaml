@@ -42,7 +42,7 @@ notes:
       phrase: Her timestamp, 18 ms
   - at: { kind: clock, node: tokyo, nth: 1 }
     see: ch8/clock-intervals#clock-uncertainty
-    text: bob writes after alice has finished. But tokyo’s clock is behind, and its interval, 7–15 ms, overlaps berlin’s.
+    text: bob writes after alice has finished. But tokyo’s clock is behind, and its interval, 7–15 ms, overlaps berlin’s from 10 to 15 ms.
     highlight:
       phrase: overlaps berlin’s
       values:

@@ -39,13 +39,13 @@ notes:
       phrase: reports that the order was “retreat”
   - at: { kind: deliver, node: lieutenant-1, nth: 2 }
     see: ch8/byzantine-faults#the-byzantine-generals-problem
-    text: lieutenant-1 has one “attack” and one “retreat”. It would see the same if the general were the traitor.
+    text: lieutenant-1 has one “attack” and one “retreat”. It would see the same if the general were the traitor, and had sent “retreat” to a loyal lieutenant-2.
     highlight:
       phrase: one “attack” and one “retreat”
       events: [{ kind: deliver, node: lieutenant-1, nth: 1 }, { kind: deliver, node: lieutenant-1, nth: 2 }]
   - at: { kind: violation }
     see: ch8/byzantine-faults#the-byzantine-generals-problem
-    text: In a tie, lieutenant-1 uses the default, “retreat”. But the general is loyal, and has ordered an attack.
+    text: In a tie, lieutenant-1 uses the default, “retreat”. But the general is loyal, and has ordered an attack. Always obeying the general fails too, because a traitorous general could then make the lieutenants disagree.
     highlight:
       phrase: uses the default, “retreat”
       events: [{ kind: decide, node: lieutenant-1 }]

@@ -47,7 +47,7 @@ notes:
       values: [{ at: { kind: deliver, type: Replicate, node: node-2 } }]
   - at: { kind: violation }
     see: ch8/ordering-events#last-write-wins
-    text: The clock of node-2 is correct, so bob’s value 2 gets the timestamp 12 ms. That is lower than 22 ms, so node-2 discards the value, but still responds “ok”.
+    text: The clock of node-2 is correct, so bob’s value 2 gets the timestamp 12 ms. That is lower than 22 ms, the timestamp of the stored value. So node-2 discards “2”, but still responds “ok”.
     highlight:
       phrase: lower than 22 ms
       values:

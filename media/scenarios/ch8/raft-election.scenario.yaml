@@ -44,7 +44,7 @@ notes:
       votes: [{ at: { kind: quorum, reached: true }, voters: [s3, s4, s5] }]
   - at: { kind: deliver, ignored: election is over }
     see: ch8/consensus#leader-election
-    text: The vote of s1 arrives after the quorum is complete. s4 would also have won if s1 and s2 had crashed.
+    text: The vote of s1 arrives after the quorum is complete. s4 would also have won if s1 and s2 had crashed. A second majority, such as s1, s2 and s3, must share a server with the first majority of s3, s4 and s5.
     highlight:
       phrase: The vote of s1
   - at: { kind: deliver, type: AppendEntries }

@@ -45,7 +45,7 @@ notes:
       phrase: a *heartbeat* every second
   - at: { kind: state, node: node-1, name: queue, nth: 2 }
     see: ch8/timeouts#heartbeats-and-false-suspicions
-    text: node-1 has become slow, so its next heartbeat waits behind e-mail 1.
+    text: node-1 has become slow, so its next heartbeat waits behind e-mail 1. A heartbeat normally takes 10 ms, but this one will arrive 1.17 s late.
     highlight:
       phrase: its next heartbeat waits
       values: [{ at: { kind: state, node: node-1, name: queue, nth: 2 }, text: heartbeat }]

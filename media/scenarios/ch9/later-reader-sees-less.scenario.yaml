@@ -37,7 +37,7 @@ labels:
 notes:
   - at: { kind: return, node: alice }
     see: ch9/linearizability#the-recency-guarantee
-    text: The leader acknowledges the write without waiting for its followers. follower-2 has “B7”, but the link to follower-1 is slow.
+    text: The leader acknowledges the write without waiting for its followers. follower-2 has “B7”, but the link to follower-1 is slow. The numbered circles put the operations in order, by the instant at which each takes effect.
     highlight:
       phrase: the link to follower-1 is slow
       events: [{ kind: send, type: Replicate, to: follower-1 }]

@@ -74,13 +74,14 @@ export function leadsAt(scene: Scene, node: number, event: number): boolean {
   return bandLookOf(role, bandShow(scene.info.header, role)) === 'leads';
 }
 
-/** A response to a client adds no link, because it may skip the router that the request has passed. */
+/** A response that skips a router adds no link if its sender has peers, because it would reveal the router's choice. */
 function addMessages(cast: Cast, graph: Graph): void {
   const { trace, story, cards, cardOf, isCut } = cast;
   const requesters = new Set<number>();
   const addSend = (send: number): void => {
     const [from, to] = [cardOf(trace.node[send]!), cardOf(receiverOf(cast, send))];
-    if (from < 0 || to < 0 || (requesters.has(to) && !cards[from]!.isClient)) return;
+    if (from < 0 || to < 0) return;
+    if (requesters.has(to) && !cards[from]!.isClient && graph.peersOf(from).length > 1) return;
     if (cards[from]!.isClient) requesters.add(from);
     const present = presentCards(cast, graph, to, send);
     // A client that is cut off from the present leader would seem to reach no node.

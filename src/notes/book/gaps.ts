@@ -5,5 +5,5 @@ export const TOPICS_WITHOUT_LESSON: ReadonlyMap<string, readonly string[]> = new
   ['ch5', ['adding a follower', 'transactions as a remedy for replication lag']],
   ['ch6', ['replicated partitions', 'automatic or manual rebalancing', 'parallel queries']],
   ['ch8', ['supercomputers', 'synchronous networks']],
-  ['ch9', ['the overview of consistency guarantees']],
+  ['ch9', ['the overview of consistency guarantees', 'three-phase commit']],
 ]);

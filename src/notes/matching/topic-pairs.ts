@@ -10,7 +10,10 @@ interface TopicPair {
 
 const TOPIC_PAIRS: readonly TopicPair[] = [
   {
-    groups: [['linearizability'], ['quorum reads and writes', 'strict quorum', 'leaderless replication']],
+    groups: [
+      ['linearizability'],
+      ['quorum reads and writes', 'quorum condition', 'strict quorum', 'leaderless replication'],
+    ],
     term: 'limitations of quorums',
     exceptions: ['read write-back', 'consensus', 'Raft', 'Paxos'],
   },

@@ -1,6 +1,7 @@
 /** Reads a `bars` figure: a number for each node, or a series with a number for each change, message or operation. */
 import { countText } from '../../base/wording/count';
 import { formatTime } from '../../base/wording/time';
+import { isStateReset } from '../state/state-index';
 import { KIND, labelOf, nodeOf } from '../trace';
 import type { BarsFigure, EventDetails, Trace } from '../trace';
 import { colourCode } from './data';
@@ -27,8 +28,8 @@ export function createBarsReader(trace: Trace, figure: BarsFigure, emit: Emit): 
   const paths = measures.map(([, path]) => path);
   const mayChange = setsAny(trace, figure.history === true ? paths : [...paths, figure.of, limitPath]);
   const ranks = new Map(nodesOf(trace, figure.role).map((node, rank) => [node, rank]));
-  /** The readings of each measure of each node. */
-  const readings = new Map<number, Reading[][]>();
+  /** The readings of each measure of each node. A reading without a bar is the removal of its field. */
+  const readings = new Map<number, { readonly event: number; readonly bar?: Bar }[][]>();
   /** The series of all nodes, and of each node. */
   const series: Reading[] = [];
   const seriesOf = new Map<number, Reading[]>();
@@ -70,8 +71,11 @@ export function createBarsReader(trace: Trace, figure: BarsFigure, emit: Emit): 
       );
     measures.forEach(([label, path], part) => {
       const amount = numberAt(path, values);
-      if (amount === undefined) return;
       const list = readings.get(node)![part]!;
+      if (amount === undefined) {
+        if (isStateReset(trace, event)) list.push({ event });
+        return;
+      }
       const last = list.at(-1)?.bar;
       const isInitial = trace.t[event] === 0;
       const name = label === '' || ranks.size > 1 ? `${nodeOf(trace, event)} ${label}`.trim() : label;

@@ -2,7 +2,7 @@
 import { firstWhere } from '../../base/structures/binary-search';
 import { countText } from '../../base/wording/count';
 import { valueAtPath } from '../labels/phrases';
-import { statesOf } from '../state/state-index';
+import { isStateReset, statesOf } from '../state/state-index';
 import { KIND } from '../trace';
 import type { EventDetails, Figure, Names, Trace } from '../trace';
 import type { Box, FigureData, FigureHead, Heading } from './data';
@@ -97,12 +97,15 @@ export function stateValues(trace: Trace, node: number, step: number): Values {
   };
 }
 
-/** Returns a test of whether a state event sets a field that one of these paths starts with. */
+/** Returns a test of whether a state event sets or removes a field that one of these paths starts with. */
 export function setsAny(trace: Trace, paths: readonly (string | false | undefined)[]): (event: number) => boolean {
   const fields = [...new Set(paths.flatMap((path) => (typeof path === 'string' ? [path.split('.')[0]!] : [])))];
   return (event) => {
     const { set } = trace.detail(event) as EventDetails['state'];
-    return fields.some((field) => Object.hasOwn(set, field));
+    if (fields.some((field) => Object.hasOwn(set, field))) return true;
+    if (!isStateReset(trace, event)) return false;
+    const before = stateValues(trace, trace.node[event]!, event - 1);
+    return fields.some((field) => before(field) !== undefined);
   };
 }
 

@@ -9,7 +9,7 @@ import type { Phrase, Show } from '../../kernel/api/show';
 import { addTo } from '../../base/structures/collections';
 import { grouped } from '../../base/wording/count';
 import { deepEqual, isRecord } from '../../base/plain';
-import { statesOf } from '../state/state-index';
+import { isStateReset, statesOf } from '../state/state-index';
 import { formatMoment, formatTime } from '../../base/wording/time';
 import { truncateText, oneLine, plainText } from '../../base/wording/text';
 import { labelOf, nodeOf } from '../trace';
@@ -68,7 +68,7 @@ function matchAmong(
 /** Returns the phrase for event `i`, if it has one. A transcript has the model's words and exact times. */
 export function phraseTextOf(trace: Trace, i: number, isTranscript = false): string | undefined {
   // The default label would list the initial values, although the node recovers its data in the same instant.
-  if (isReset(trace, i)) return '';
+  if (isStateReset(trace, i)) return '';
   const { show } = trace.header;
   return matchAmong(isTranscript ? show?.says : displayedPhrases(show), trace, i, isTranscript)?.words;
 }
@@ -98,7 +98,7 @@ export function captionPhraseOf(trace: Trace, i: number): CaptionPhrase | undefi
   const kind = trace.kind[i]!;
   const own = firstMatch(trace, i, phrasesOf(trace.header.show?.captions)?.get(kind), false)?.template;
   if (own !== undefined || LABELS_NO_CAPTION.has(kind)) return own;
-  const label = isReset(trace, i) ? literal('') : matchPhrase(trace, i)?.template;
+  const label = isStateReset(trace, i) ? literal('') : matchPhrase(trace, i)?.template;
   const words = label && skeletonOf(label);
   return words === '' || (words !== undefined && startsWithVerb(words)) ? { ...label!, isLabel: true } : undefined;
 }
@@ -115,12 +115,6 @@ const LABELS_NO_CAPTION: ReadonlySet<number> = new Set([KIND.send, KIND.deliver,
 function isInitialState({ kind, cause }: Trace, i: number): boolean {
   const start = cause[i]!;
   return kind[i] === KIND.state && (start < 0 || (kind[start] === KIND.state && cause[start]! < 0));
-}
-
-/** Whether event `i` is the reset of a node's state at a restart. The changes of its restart handler are not. */
-function isReset(trace: Trace, i: number): boolean {
-  if (trace.kind[i] !== KIND.state || trace.cause[i] !== i - 1 || trace.kind[i - 1] !== KIND.restart) return false;
-  return (trace.detail(i) as EventDetails['state']).role === trace.header.nodes[trace.node[i]!]!.role;
 }
 
 // Phrases indexed by event kind, so that most events need only one lookup.
@@ -152,7 +146,7 @@ function firstMatch(
 ): PhraseMatch | undefined {
   if (phrases === undefined) return undefined;
   // Initial values and a reset are not changes. A phrase for the role still decides whether the story shows them.
-  const isChange = !isInitialState(trace, i) && !isReset(trace, i);
+  const isChange = !isInitialState(trace, i) && !isStateReset(trace, i);
   for (const phrase of phrases) {
     if (!isChange && phrase.field !== undefined) continue;
     const value = valuesIfSelected(phrase, trace, i);

@@ -11,6 +11,7 @@ import type { Plain, PlainObject } from '../../base/plain';
 import type { EventDetails } from '../../kernel/event';
 import { createIntList } from '../../base/structures/int-list';
 import type { IntList } from '../../base/structures/int-list';
+import { followsModel } from '../origin';
 import type { Trace } from '../trace';
 
 export type NodeStatus = 'up' | 'paused' | 'crashed';
@@ -35,7 +36,7 @@ export interface StateIndex {
   at(step: number): StateAt[];
   /** Returns the state of one node after event `step`. */
   nodeAt(node: number, step: number): StateAt;
-  /** Returns the events that set a field of a node, in order, or undefined if there are none. */
+  /** Returns the events that set or remove a field of a node, in order, or undefined if there are none. */
   writesOf(node: number, field: string): IntList | undefined;
   /** Returns the value of a node's field after event `step`. */
   valueAt(node: number, field: string, step: number): Plain | undefined;
@@ -76,7 +77,9 @@ export function createStateIndex(trace: Trace): StateIndex {
     valueAt(node, field, step) {
       const writes = histories[node]?.fields.get(field);
       const count = writes?.before(step + 1) ?? 0;
-      return count === 0 ? undefined : (trace.detail(writes!.at(count - 1)) as EventDetails['state']).set[field];
+      if (count === 0) return undefined;
+      const { set } = trace.detail(writes!.at(count - 1)) as EventDetails['state'];
+      return Object.hasOwn(set, field) ? set[field] : undefined;
     },
     roleAt,
   };
@@ -104,6 +107,9 @@ export function createStateIndex(trace: Trace): StateIndex {
   function onState(i: number): void {
     const { set, role } = trace.detail(i) as EventDetails['state'];
     const history = historyOf(trace.node[i]!);
+    // The kernel's reset has the whole state, so it removes each other field. A recording may list only some fields.
+    if (isStateReset(trace, i) && followsModel(trace.header))
+      for (const [field, writes] of history.fields) if (!Object.hasOwn(set, field)) writes.push(i);
     for (const field of Object.keys(set)) {
       let writes = history.fields.get(field);
       if (writes === undefined) history.fields.set(field, (writes = createIntList()));
@@ -143,6 +149,7 @@ export function createStateIndex(trace: Trace): StateIndex {
       const count = writes.before(step + 1);
       if (count === 0) continue;
       const i = writes.at(count - 1);
+      if (!Object.hasOwn(setAt(i), field)) continue;
       assign(state, field, setAt(i)[field] ?? null);
       if (i === step) changed.push(field);
     }
@@ -155,6 +162,12 @@ export function createStateIndex(trace: Trace): StateIndex {
       changed,
     };
   }
+}
+
+/** Whether event `i` is the reset of a node's state at a restart. The changes of its restart handler are not. */
+export function isStateReset(trace: Trace, i: number): boolean {
+  if (trace.kind[i] !== KIND.state || trace.cause[i] !== i - 1 || trace.kind[i - 1] !== KIND.restart) return false;
+  return (trace.detail(i) as EventDetails['state']).role === trace.header.nodes[trace.node[i]!]!.role;
 }
 
 function nextStatus(previous: NodeStatus, kind: number): NodeStatus {

@@ -16,8 +16,12 @@ export function missedResponseText(trace: Trace, operation: Operation, named: re
   if (operation.status === 'ok' || operation.status === 'fail' || isReadOperation(operation.name)) return undefined;
   const arrival = lastMissedArrival(trace, operation);
   if (arrival === undefined || named.includes(arrival)) return undefined;
-  if ((trace.detail(arrival) as Partial<EventDetails['lose']>).reason === 'in-flight') return undefined;
+  const { reason } = trace.detail(arrival) as Partial<EventDetails['lose']>;
+  if (reason === 'in-flight') return undefined;
   const send = trace.partner[arrival]!;
+  // The clause follows the named faults, so it would read as a response after them. A drop is decided at the send.
+  const missedAt = reason === 'dropped' ? send : arrival;
+  if (named.length > 0 && named.every((fault) => trace.t[fault]! > trace.t[missedAt]!)) return undefined;
   // The model's caption names the work that a label such as “ok” only acknowledges.
   if (trace.kind[arrival] === KIND.lose && captionPhraseOf(trace, send))
     return eventCaption(trace, send).replaceAll(/'s\b/g, '’s');

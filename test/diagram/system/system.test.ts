@@ -45,6 +45,10 @@ test('a power switch reaches all peers, and stands on the wall', () => {
   expect(nodeOf(system, 'power').side).toBe('neither');
 });
 
+test('a response that skips the router adds a link if only one node can send it', () => {
+  expect(linksOf(systemOf('queue-in-switch'))).toEqual(expect.arrayContaining(['alice – shop', 'carol – shop']));
+});
+
 test('a response that skips the router adds no link', () => {
   expect(linksOf(systemOf('rolling-upgrade-loses-field')).filter((link) => link.includes('anna'))).toEqual([
     'anna – edge',

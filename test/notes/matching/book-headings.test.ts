@@ -269,7 +269,7 @@ describe('the rest of a line and its context', () => {
     [CONSENSUS, '- Leaderless replication (usually not linearizable)', 'quorum-not-linearizable'],
     [CONSENSUS, '- Условие w + r > n не гарантирует линеаризуемость.', 'quorum-not-linearizable'],
     [CONSENSUS, '- **Synchronous read repair** makes the reads of a quorum linearizable.', 'quorum-write-back'],
-    ['# Chapter 5: Replication', '- With w + r > n, every read meets a replica that has the write.', 'quorum-small'],
+    ['# Chapter 5: Replication', '- With w + r > n, every read meets a replica that has the write.', 'quorum-majority'],
     ['## Двухфазная фиксация', '- Решение координатора — точка невозврата.', undefined],
     ['## Sagas', '- Оплата — точка невозврата.', 'saga-pivot'],
     ['## Саги', '- Оплата — точка невозврата.', 'saga-pivot'],

@@ -73,7 +73,11 @@ export function restoreProgress(player: Player): PlayerProgress {
       const steps = visit(page, step + 1);
       if (!player.isAtEnding) return;
       const hasAnswer = page.run!.questions.some((question) => player.choiceOf(question) !== NO_CHOICE);
-      if (!player.hasArrivedByNext && !hasSteppedThrough(steps, player.count, hasAnswer)) return;
+      const hasSeenStops = player.stops?.every((stop) => steps.has(stop + 1)) === true;
+      const hasRead = player.hasArrivedByNext
+        ? hasSeenStops || hasAnswer
+        : hasSteppedThrough(steps, player.count, hasAnswer);
+      if (!hasRead) return;
       finished.add(page.id);
       write(finishedKey(page), 'true');
     },

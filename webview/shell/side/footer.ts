@@ -9,7 +9,7 @@ import { allowedNow, stopBeside } from '../../store/steps/stops';
 import type { Run, Store } from '../../store/store';
 import { emit } from '../../ui/emit';
 import { icon } from '../../ui/icon';
-import { NEXT_LABELS } from '../../ui/lesson/next-label';
+import { NEXT_HINT, NEXT_LABELS } from '../../ui/lesson/next-label';
 
 /** The buttons are the same elements at all stops, and are never `disabled`, so that they keep the focus. */
 export function footer(store: Store, run: Run, moves: StopMoves, next: NextScenario): TemplateResult | typeof nothing {
@@ -29,13 +29,14 @@ function nextButton(run: Run, target: Allowed['next'], moves: StopMoves, next: N
   // No scenario follows an author's diagram.
   const action = NEXT_LABELS[run.info.kind === 'trace' ? 'stop' : target];
   const label = title === undefined ? action : leavingLabel(run, next);
+  const hint = target === 'stop' && run.info.kind !== 'trace' ? NEXT_HINT : action;
   const shortcut = title === undefined ? 'Enter' : 'J';
   // A title starts with its term, and the rest can reveal the outcome.
   const name = next.isTest ? undefined : title?.split(': ')[0];
   const suffix = name === undefined ? icon('chevron-right') : html` <small>${name}</small>`;
   const forwardLook = name === undefined ? '' : 'leaves';
   const look = returns ? 'returns' : forwardLook;
-  return html`<button class="primary ${target === 'skip' ? 'skip' : look}" title="${title ?? action} (${shortcut})" aria-keyshortcuts=${shortcut}
+  return html`<button class="primary ${target === 'skip' ? 'skip' : look}" title="${title ?? hint} (${shortcut})" aria-keyshortcuts=${shortcut}
     aria-disabled=${leaves && title === undefined} @click=${moves.forward}><span>${label}</span>${returns ? nothing : suffix}</button>`;
 }
 

@@ -39,9 +39,10 @@ export function ringEventOf(story: Story, event: number): number {
 
 /**
  * Returns the last evidence of a final check. If some of it has no mark, such as the replica that never got a write, or
- * if all of it precedes the first fault, the last fault is what the reader can see of the failure.
+ * if all of it precedes its cause, the last fault is what the reader can see of the failure.
  */
-function evidenceOf({ scene: { columns, details }, axis }: Story, check: number): number {
+function evidenceOf({ scene, axis }: Story, check: number): number {
+  const { columns, details } = scene;
   const { kind, partner } = columns;
   details.want(check, check + 1);
   const evidence = (details.get(check) as EventDetails['violation'] | undefined)?.events;
@@ -53,12 +54,21 @@ function evidenceOf({ scene: { columns, details }, axis }: Story, check: number)
     return isMark(end) && !isHidden(axis.rows, end) ? end : (eventsAtMark(axis, end).findLast(isMark) ?? -1);
   });
   const last = marks.reduce((a, b) => Math.max(a, b), -1);
-  if (last >= Math.max(0, columns.faults.at(0)) && !marks.includes(-1)) return last;
+  if (last >= firstCauseOf(scene, check) && !marks.includes(-1)) return last;
   const visible = axis.moments!.all.flatMap(({ events }) => events.filter(isMark));
   const isFault = (event: number): boolean =>
     FAULTS.has(kind[event]!) &&
     (details.get(event) as Partial<EventDetails['lose']> | undefined)?.reason !== 'in-flight';
   return visible.findLast(isFault) ?? (last >= 0 ? last : (visible.at(-1) ?? check));
+}
+
+/** Returns the first fault that the verdict highlights as the cause of a check, or else the first fault of the run. */
+function firstCauseOf(scene: Scene, check: number): number {
+  const { kind, faults } = scene.columns;
+  const sentence = shownSentence(scene);
+  const highlighted = sentence?.event === check ? (sentence.highlight?.events ?? []) : [];
+  const causes = highlighted.filter((event) => FAULTS.has(kind[event]!));
+  return causes.length > 0 ? Math.min(...causes) : Math.max(0, faults.at(0));
 }
 
 /** Whether a violation is drawn nowhere on the lane that the trace records it on. */

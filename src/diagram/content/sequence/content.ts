@@ -117,7 +117,7 @@ function entriesOf(
   const range = storyRange(frame.axis);
   const periods = nodesIn(frame).flatMap((node) => wholePeriodsOf(frame.scene, range, node));
   const blocks = isInView ? blockPeriods(periods) : undefined;
-  const messages = messageLines(frame, whole, isInView, clockText);
+  const messages = messageLines(frame, whole, clockText);
   const notes = [
     ...laneNotes(frame, factsOf({ frame, range, periods, blocks, messages, isStory, clockText, whole }), isInView),
     ...(blocks === undefined ? [] : blockEdges(frame, range, periods, blocks)),

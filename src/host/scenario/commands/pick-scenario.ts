@@ -83,6 +83,8 @@ async function loadChoices(
       );
       const rows = [...open.filter(({ label }) => label.toLowerCase().includes(query.trim().toLowerCase())), ...found];
       const missing = noScenarioTexts(query, inBook, rows.length).map((label) => ({ label, alwaysShow: true }));
+      // The reader's edition is first, even if no scenario shows its figure.
+      if (inBook[0]?.scenarios.length === 0) return [...missing, ...rows];
       // A figure or a chapter has a definite list.
       if (withSections === undefined || inBook.length > 0) return [...rows, ...missing];
       return [...missing, ...withSections(query, rows)];

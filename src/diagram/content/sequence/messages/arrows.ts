@@ -36,8 +36,6 @@ export interface Message extends MessageRef {
   readonly sender: Peer;
   readonly receiver: Peer;
   readonly isDelayed: boolean;
-  /** False for Mermaid source. */
-  readonly isInView: boolean;
   /** The reading of the sender's logical clock, or ''. */
   readonly sentAt: string;
   readonly fold: Fold | undefined;
@@ -49,12 +47,7 @@ export interface Message extends MessageRef {
 export type MessageLine = (Arrow | Note) & { readonly name: string; readonly message: Message };
 
 /** A delay is relative to the messages of the `whole` story, so that a label is the same at every step. */
-export function messageLines(
-  frame: TextFrame,
-  whole: TextFrame,
-  isInView: boolean,
-  clockText?: ClockText,
-): MessageLine[] {
+export function messageLines(frame: TextFrame, whole: TextFrame, clockText?: ClockText): MessageLine[] {
   const { axis, scene } = frame;
   const delayed = delayedDeliveries(whole.scene, whole.events);
   const lines: MessageLine[] = [];
@@ -66,7 +59,6 @@ export function messageLines(
         ...ref,
         event,
         fold,
-        isInView,
         sender: peerOf(frame, senderOf(frame, ref)),
         receiver: peerOf(frame, receiverOf(frame, ref)),
         isDelayed: delayed.has(ref.end),
@@ -139,7 +131,7 @@ function lineOf(frame: TextFrame, message: Message, form: Transit['form']): Mess
       .join(' ');
   const remarks = endsInEnvelope(frame, message)
     ? []
-    : fateRemarks(frame, message, { isDelayed: message.isDelayed, isInView: message.isInView, form });
+    : fateRemarks(frame, message, { isDelayed: message.isDelayed, form });
   // The label of a slope is narrow, so its remarks have their own line.
   const slopeLabel = (): string[] => [
     `${originGlyphOf(scene, event)} ${name}`.trim(),

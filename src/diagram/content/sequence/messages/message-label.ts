@@ -21,7 +21,6 @@ const UNSTATED_LOSSES: readonly unknown[] = ['partition', 'receiver-down', 'queu
 
 export interface Transit {
   readonly isDelayed: boolean;
-  readonly isInView: boolean;
   /** The send of a `split` message has a note of its own, above the arrow. */
   readonly form: 'whole' | 'split' | 'sloped';
 }
@@ -51,7 +50,7 @@ export function fateRemarks(frame: TextFrame, message: MessageRef, transit: Tran
   const isRejected = rejectionOf(scene, end) !== undefined;
   return [
     transit.isDelayed ? `delayed: ${formatDuration(latencyOf(scene, end))}` : '',
-    syncRemark(frame, send, transit),
+    syncRemark(frame, send),
     departureRemark(frame, message, transit),
     fateNames(scene, end),
     isRejected ? '' : outcome,
@@ -82,10 +81,10 @@ function departureRemark(frame: TextFrame, message: MessageRef, { isDelayed, for
 }
 
 /**
- * Says that a message waited for a disk sync, if the sender's state changed meanwhile. The message stands below that
- * state, but its content is older. The view also says it if the sender has sent another message meanwhile.
+ * Says that a message waited for a disk sync, if the sender has changed its state or sent another message meanwhile.
+ * The message stands below those rows, but its content is older.
  */
-function syncRemark(frame: TextFrame, send: number, { isInView }: Transit): string {
+function syncRemark(frame: TextFrame, send: number): string {
   const { columns } = frame.scene;
   const { cause, eventsOf, kind, node, t } = columns;
   const timer = triggerOf(columns, send);
@@ -97,7 +96,7 @@ function syncRemark(frame: TextFrame, send: number, { isInView }: Transit): stri
   for (let k = Math.max(events.before(set), last - MAX_SEARCHED); k < last; k++) {
     const event = events.at(k);
     if (event > timer) hasSynced ||= kind[event] === KIND.disk && detailIn(frame, event)?.['op'] === 'sync';
-    else if (t[event]! > t[set]!) hasChanged ||= kind[event] === KIND.state || (isInView && kind[event] === KIND.send);
+    else if (t[event]! > t[set]!) hasChanged ||= kind[event] === KIND.state || kind[event] === KIND.send;
   }
   return hasSynced && hasChanged ? `waited ${formatDuration(t[timer]! - t[set]!)} for the disk` : '';
 }

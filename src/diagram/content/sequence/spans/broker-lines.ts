@@ -99,4 +99,4 @@ export function withBrokerLines(
   }
 }
 
-const UNTIMED = { isDelayed: false, isInView: false, sentAt: '', fold: undefined } as const;
+const UNTIMED = { isDelayed: false, sentAt: '', fold: undefined } as const;
