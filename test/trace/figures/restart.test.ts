@@ -22,7 +22,8 @@ function* optionalWrites(trace: Trace): Generator<{ readonly event: number; read
   for (let event = 0; event < trace.length; event++) {
     if (trace.kind[event] !== KIND.state) continue;
     const set = setAt(trace, event);
-    const first = initial.getOrInsert(trace.node[event]!, set);
+    const first = initial.get(trace.node[event]!) ?? set;
+    initial.set(trace.node[event]!, first);
     for (const [field, value] of Object.entries(set))
       if (!Object.hasOwn(first, field) && !['[]', '{}', 'null'].includes(JSON.stringify(value))) yield { event, field };
   }
