@@ -77,3 +77,19 @@ test('an import is one loop, although its events would fill several windows', as
     await diagram.getByText(text).first().waitFor();
   expect(await page.locator('.where .index').innerText()).toMatch(/^Step \d of \d$/);
 });
+
+test('the link of an identifier in the Span pane draws its requests', async () => {
+  const requests = [
+    [116, 10, 400],
+    [116, 100, 900],
+    [7, 2000, 2010],
+    [116, 3000, 3010],
+  ].map(([order, from, to]) => ({
+    route: 'PUT /orders',
+    calls: [{ statement: `UPDATE orders SET note = ? WHERE id = ${order}`, from: from!, to: to! }],
+  }));
+  const { page, drawnRequests } = await openList(fileOf(requests));
+  await page.getByRole('button', { name: 'Follow order 116' }).click();
+  await expect.poll(() => drawnRequests.count()).toBe(3);
+  await page.getByText('order 116 · 3 requests').first().waitFor();
+});
