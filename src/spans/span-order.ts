@@ -27,3 +27,11 @@ export function compareTiedSpans(a: Span, b: Span): number {
 export function compareTexts(a: string, b: string): number {
   return a < b ? -1 : Number(a > b);
 }
+
+/** Of two spans with one start, the longer one encloses the other. The trace of a request precedes its consumers. */
+export function isBetterRoot(span: Span, other: Span): boolean {
+  const [start, otherStart] = [span.start ?? Infinity, other.start ?? Infinity];
+  if (start !== otherStart) return start < otherStart;
+  if (span.trace !== other.trace) return false;
+  return span.end === other.end ? compareTiedSpans(span, other) < 0 : compareTiedSpans(span, other) > 0;
+}

@@ -9,7 +9,7 @@ import { withoutParentCycles } from './parent-cycles';
 import { createPeerNames } from './peer-names';
 import type { PeerNames } from './peer-names';
 import type { Span, SpanIds } from './span';
-import { compareTexts, compareTiedSpans } from './span-order';
+import { compareTexts, isBetterRoot } from './span-order';
 import { SPAN_LIMITS } from '../trace/span-report/limits';
 
 export interface TraceGroups {
@@ -175,12 +175,4 @@ function earliest(spans: readonly Span[], isCandidate: (span: Span) => boolean):
   let best: Span | undefined;
   for (const span of spans) if (isCandidate(span) && (best === undefined || isBetterRoot(span, best))) best = span;
   return best;
-}
-
-/** Of two spans with one start, the longer one encloses the other. The trace of a request precedes its consumers. */
-export function isBetterRoot(span: Span, other: Span): boolean {
-  const [start, otherStart] = [span.start ?? Infinity, other.start ?? Infinity];
-  if (start !== otherStart) return start < otherStart;
-  if (span.trace !== other.trace) return false;
-  return span.end === other.end ? compareTiedSpans(span, other) < 0 : compareTiedSpans(span, other) > 0;
 }

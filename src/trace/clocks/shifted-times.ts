@@ -1,8 +1,14 @@
 /** The sentence by which each output of spans says that it uses corrected times. */
 import { formatDuration } from '../../base/wording/duration';
 import { hasSpanNames } from '../origin';
-import type { Explanation } from '../span-report/explanation';
 import type { TraceHeader } from '../trace';
+
+/** The part of an `Explanation` that describes its clocks. */
+interface ShiftFacts {
+  readonly clockShifts?: readonly { readonly lane: number; readonly aheadUs: number }[];
+  readonly spans: { readonly laneNames: readonly string[] };
+  readonly focus?: { readonly whole: ShiftFacts };
+}
 
 interface ShiftedLane {
   readonly name: string;
@@ -15,7 +21,7 @@ export const MIN_SHIFT_US = 1_000;
 const MAX_NAMED_LANES = 3;
 
 /** For a report, or a picture of its spans. Undefined if the times are the recorded ones. */
-export function shiftedTimesText(explanation: Explanation): string | undefined {
+export function shiftedTimesText(explanation: ShiftFacts): string | undefined {
   const { clockShifts = [], spans } = explanation.focus?.whole ?? explanation;
   return sentenceFor(clockShifts.map(({ lane, aheadUs }) => ({ name: spans.laneNames[lane] || 'a lane', aheadUs })));
 }

@@ -1,9 +1,24 @@
 /** Tells a request that it shares a batch with other requests. */
 import { countText, grouped } from '../../base/wording/count';
-import type { Explanation } from '../span-report/explanation';
+
+export interface SharedBatch {
+  readonly span: number;
+  /** The number of its messages. */
+  readonly size: number;
+  /** True if it failed only in spans that belong to other requests. */
+  readonly failedForOthers: boolean;
+}
+
+/** The part of an `Explanation` that describes its batches. */
+interface BatchFacts {
+  readonly batches?: readonly SharedBatch[];
+  readonly foreignSpans?: readonly number[];
+  readonly spans: { readonly texts: readonly string[]; readonly service: ArrayLike<number> };
+  readonly focus?: { readonly whole: BatchFacts };
+}
 
 /** Returns undefined if the request shares no batch. */
-export function sharedBatchText(explanation: Explanation): string | undefined {
+export function sharedBatchText(explanation: BatchFacts): string | undefined {
   const { batches = [], foreignSpans = [], spans } = explanation.focus?.whole ?? explanation;
   if (batches.length === 0) return undefined;
   const services = [...new Set(batches.map(({ span }) => spans.texts[spans.service[span]!]))];

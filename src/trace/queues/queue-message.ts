@@ -3,7 +3,7 @@
  * The numbers of spans are indexes of the `SpanTable`.
  */
 
-import type { Named, SpanError } from '../span-report/explanation';
+import type { Named, SpanError } from '../span-words';
 
 export interface QueueMessage {
   /** Its task, or else its routing key, or else its destination, or else the name of its first span. */

@@ -8,7 +8,9 @@ import type { RecordedFrames } from '../source-location';
 import type { SpanLimit } from './limits';
 import type { OverlapLine } from './overlaps';
 import type { Together } from './together';
+import type { SharedBatch } from '../queues/batch-text';
 import type { MessageRepeat, QueueMessage } from '../queues/queue-message';
+import type { Named, SpanError } from '../span-words';
 
 export interface EventKeys {
   /** The `spanKeyOf` of each span. */
@@ -17,6 +19,8 @@ export interface EventKeys {
   readonly roles: Uint8Array;
   readonly variants: Uint32Array;
 }
+
+export type { Named, SpanError };
 
 export interface Explanation extends Timing {
   readonly summary: TraceSummary;
@@ -71,14 +75,6 @@ export interface Explanation extends Timing {
   readonly focus?: Focus;
 }
 
-export interface SharedBatch {
-  readonly span: number;
-  /** The number of its messages. */
-  readonly size: number;
-  /** True if it failed only in spans that belong to other requests. */
-  readonly failedForOthers: boolean;
-}
-
 interface Focus {
   /** The explanation of the whole trace. */
   readonly whole: Explanation;
@@ -105,15 +101,6 @@ interface LaterWork {
   readonly us: number;
   readonly time: readonly TimeRow[];
   readonly concurrent: readonly ConcurrentRow[];
-}
-
-export interface Named {
-  /** The normalized name, which identifies an operation. */
-  readonly name: string;
-  /** A short form that is shown in its place, such as `SELECT job`. Different operations may share it. */
-  readonly label?: string | undefined;
-  /** For an inner span: the request that it serves, if its name is ambiguous, or the operation whose row it shares. */
-  readonly within?: string | undefined;
 }
 
 /** One entry of a list of traces. */
@@ -391,18 +378,6 @@ interface FindingBase extends Named {
   readonly queued?: MessageRepeat | undefined;
   /** True for a successful retry with one write or a neutral verdict, and for the failures and delays of its attempts. */
   readonly isRecovered?: boolean;
-}
-
-export interface SpanError {
-  readonly type: string | undefined;
-  /** The most specific message. */
-  readonly message: string | undefined;
-  /** A second message of the span that says something else. */
-  readonly detail?: string | undefined;
-  /** The HTTP or gRPC status, unless it is that of a success. */
-  readonly status?: string | undefined;
-  /** In a shared copy: true if the omitted message reports a timeout. */
-  readonly omitsTimeout?: boolean;
 }
 
 /** A fault of the network, of a pool or of a transaction, as opposed to an ordinary exception. */

@@ -3,7 +3,7 @@ import { grouped } from '../../base/wording/count';
 import { formatDuration } from '../../base/wording/duration';
 import { identifierText } from '../identifier';
 import type { Identifier } from '../identifier';
-import type { Lead } from '../incident/incident';
+import type { Lead } from './lead';
 
 export interface Together extends TogetherStatements {
   /** See `togetherReference`. */

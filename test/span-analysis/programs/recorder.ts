@@ -22,7 +22,7 @@ export interface RecordedSpan {
 }
 
 /** Without `trace`, it links to a span of the only trace. */
-export interface RecordedLink extends Pick<RecordedSpan, 'id' | 'trace'> {
+interface RecordedLink extends Pick<RecordedSpan, 'id' | 'trace'> {
   readonly attributes?: RecordedSpan['attributes'];
 }
 

@@ -27,7 +27,7 @@ export interface ClockJump {
 
 export type ClockMark = ClockReading | ClockJump;
 
-export interface ClockRow {
+interface ClockRow {
   readonly name: string;
   readonly marks: readonly ClockMark[];
 }

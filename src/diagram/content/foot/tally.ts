@@ -6,7 +6,7 @@ import { membersOfState, receiverOfSend, requestBeforeSend } from './rounds';
 import type { RoundState, VotingRound } from './rounds';
 
 /** `replied` is a response that the collector has neither counted nor taken as a refusal. */
-export type SeatStatus = 'counted' | 'deciding' | 'no reply yet' | 'lost' | 'late' | 'refused' | 'replied';
+type SeatStatus = 'counted' | 'deciding' | 'no reply yet' | 'lost' | 'late' | 'refused' | 'replied';
 
 export interface Seat {
   readonly name: string;

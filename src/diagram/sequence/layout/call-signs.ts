@@ -2,8 +2,8 @@
 import { shortOrdinal } from '../../../base/wording/count';
 import type { Row } from '../../content/sequence/rows';
 import { LINE_PX, centreY, unionOf } from './metrics';
-import type { Fonts, Label } from './metrics';
-import type { Shape } from './shape';
+import type { Fonts } from './metrics';
+import type { Shape, SideSign } from './shape';
 
 export const DISC_PX = 15;
 export const GUTTER_GAP_PX = 4;
@@ -13,10 +13,6 @@ const BAR_CLEARANCE_PX = 13;
 const SIGN_GAP_PX = 6;
 const ORDINAL_PAD_PX = 10;
 const SIGN_HEIGHT_PX = LINE_PX + 2;
-
-export interface SideSign extends Label {
-  readonly kind: 'ordinal' | 'fold';
-}
 
 interface SignText {
   readonly kind: SideSign['kind'];

@@ -1,9 +1,12 @@
 /** The geometry of one row, relative to its y. */
 import type { Row } from '../../content/sequence/rows';
-import type { SideSign } from './call-signs';
 import type { Box, Label } from './metrics';
 import type { EntryBox } from './row-text';
 import type { Segment } from './segments';
+
+export interface SideSign extends Label {
+  readonly kind: 'ordinal' | 'fold';
+}
 
 export interface Shape {
   readonly row: Row;

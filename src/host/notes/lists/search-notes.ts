@@ -15,7 +15,7 @@ import type { Host } from '../../host';
 import { openNoteAt } from '../../open';
 import { createSearchPick, separator } from '../../search-pick';
 import { bookEdition } from '../../settings';
-import { loadBundledSearch } from './bundled-search';
+import { loadBundledSearch } from '../../bundled-search';
 import type { OwnNote } from './own-notes';
 
 type Choice = QuickPickItem & { readonly see?: string; readonly note?: OwnNote };

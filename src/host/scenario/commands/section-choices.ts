@@ -7,7 +7,7 @@ import { bundledUri } from '../../bundled-files';
 import { uriOf } from '../../gallery';
 import type { Host } from '../../host';
 import type { ListedFile } from '../../listed-file';
-import { loadBundledSearch } from '../../notes/lists/bundled-search';
+import { loadBundledSearch } from '../../bundled-search';
 
 type Row = QuickPickItem & { readonly file?: ListedFile };
 

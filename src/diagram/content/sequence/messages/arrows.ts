@@ -17,34 +17,15 @@ import { findResponses } from '../../../../trace/responses';
 import { KIND } from '../../../../trace/trace';
 import type { ClockText } from '../clocks';
 import { NO_LANE } from '../order/constraints';
+import type { Message, MessageLine, Peer } from './message-line';
 import { withBrokerLines } from '../spans/broker-lines';
 import { fateRemarks, nameOf } from './message-label';
 import type { Transit } from './message-label';
-import type { Arrow, Note } from '../statements';
+import type { Arrow } from '../statements';
 
 const responsesByRun = new WeakMap<Scene['columns'], Uint8Array>();
 
 /** One end of a message. */
-interface Peer {
-  readonly id: string;
-  readonly lane: number;
-}
-
-export interface Message extends MessageRef {
-  /** The event at which it is drawn: its end, its send if the end is hidden, or the representative of its fold. */
-  readonly event: number;
-  readonly sender: Peer;
-  readonly receiver: Peer;
-  readonly isDelayed: boolean;
-  /** The reading of the sender's logical clock, or ''. */
-  readonly sentAt: string;
-  readonly fold: Fold | undefined;
-  /** True for the arrow from a producer to its broker. */
-  readonly isPublish?: boolean;
-}
-
-/** A message whose other end has no lane is a note. `name` is its label without the remarks. */
-export type MessageLine = (Arrow | Note) & { readonly name: string; readonly message: Message };
 
 /** A delay is relative to the messages of the `whole` story, so that a label is the same at every step. */
 export function messageLines(frame: TextFrame, whole: TextFrame, clockText?: ClockText): MessageLine[] {

@@ -20,7 +20,7 @@ import { isClusterLog } from '../../../../trace/cluster/report';
 import { isMessageEvent, isPartitionOrHeal } from '../../../../trace/kinds';
 import { quorumChanges, quorumRowAt } from '../../../../trace/quorums/quorum-changes';
 import { KIND } from '../../../../trace/trace';
-import type { MessageLine } from '../messages/arrows';
+import type { MessageLine } from '../messages/message-line';
 import type { ClockText } from '../clocks';
 import { clockForm } from './forms';
 import type { Fact, Paragraph } from './note-text';

@@ -4,7 +4,7 @@ import type { TextFrame } from '../../text-frame';
 import { hasTime, isTimed } from '../../../scene/scene';
 import { isFutureHidden } from '../../../scene/viewpoint';
 import { KIND } from '../../../../trace/trace';
-import type { Message, MessageLine } from '../messages/arrows';
+import type { Message, MessageLine } from '../messages/message-line';
 import { NO_LANE } from './constraints';
 import type { Entry, Point } from './constraints';
 import { isDuplicate } from '../messages/message-label';

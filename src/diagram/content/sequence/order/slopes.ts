@@ -1,7 +1,7 @@
 /** Selects the messages that the view draws from their send to their arrival. */
 import { KIND, triggerOf } from '../../../../trace/trace';
 import type { TextFrame } from '../../text-frame';
-import type { Message, MessageLine } from '../messages/arrows';
+import type { Message, MessageLine } from '../messages/message-line';
 import type { Entry, RunFacts } from './constraints';
 import { sortEntries } from './order';
 import type { Row } from './order';

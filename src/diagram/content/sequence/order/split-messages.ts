@@ -10,7 +10,7 @@ import { positionOf } from '../../../structure/positions';
 import { listText } from '../../../../trace/labels/wording';
 import { triggerOf } from '../../../../trace/trace';
 import { arrivalLine, slopedLine } from '../messages/arrows';
-import type { Message, MessageLine } from '../messages/arrows';
+import type { Message, MessageLine } from '../messages/message-line';
 import { NO_LANE } from './constraints';
 import type { Entry } from './constraints';
 import { nameOf } from '../messages/message-label';

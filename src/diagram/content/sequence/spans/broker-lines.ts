@@ -10,7 +10,7 @@ import type { Scene } from '../../../scene/scene';
 import { laneIndexOf } from '../../../structure/lane-list';
 import { positionOf } from '../../../structure/positions';
 import type { TextFrame } from '../../text-frame';
-import type { Message, MessageLine } from '../messages/arrows';
+import type { Message, MessageLine } from '../messages/message-line';
 import { NO_LANE } from '../order/constraints';
 import { createParties } from './parties';
 import type { Parties } from './parties';

@@ -1,10 +1,10 @@
 /** The search over the chapter notes and the glossary. Its index is built once, on first use. */
 import { workspace } from 'vscode';
-import { memoizeLoad } from '../../../base/structures/memoize';
-import { searchableSections, searchableTerms } from '../../../notes/search/note-sections';
-import { createNoteSearch } from '../../../notes/search/notes';
-import { uriOf } from '../../gallery';
-import type { Host } from '../../host';
+import { memoizeLoad } from '../base/structures/memoize';
+import { searchableSections, searchableTerms } from '../notes/search/note-sections';
+import { createNoteSearch } from '../notes/search/notes';
+import { uriOf } from './gallery';
+import type { Host } from './host';
 
 export const loadBundledSearch = memoizeLoad(async (host: Host) => {
   const gallery = await host.gallery();
