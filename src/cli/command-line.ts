@@ -3,13 +3,12 @@ import { nearest } from '../base/wording/suggest';
 import { ExportRefusal } from '../notes/markdown/export-refusal';
 import { parseArgs } from './args';
 import { version } from './inputs/bundled';
-import { COMMANDS, loadGroups } from './command-list';
+import { COMMANDS, COMMAND_GROUPS } from './command-list';
 import { cannotReadText, isFileError } from './files/file-error';
 import { commandHelp, generalHelp, usageText } from './output/help';
 import { EXIT, inputError, reportError } from './output/io';
 import type { ExitStatus, Io } from './output/io';
 import { clearInputs } from './files/read-files';
-import { WriteError } from './files/write-files';
 
 /** Runs `faultline` with these arguments. Never rejects. */
 export async function runCommandLine(argv: readonly string[], io: Io): Promise<ExitStatus> {
@@ -17,6 +16,7 @@ export async function runCommandLine(argv: readonly string[], io: Io): Promise<E
   try {
     return await runCommand(argv, io);
   } catch (error) {
+    const { WriteError } = await import('./files/write-files');
     if (error instanceof WriteError) {
       reportError(io, error.message);
       return error.status;
@@ -32,22 +32,23 @@ export async function runCommandLine(argv: readonly string[], io: Io): Promise<E
 async function runCommand(argv: readonly string[], io: Io): Promise<ExitStatus> {
   const [name, ...rest] = argv;
   if (name === undefined) {
-    io.err(generalHelp(await loadGroups()));
+    io.err(generalHelp(COMMAND_GROUPS));
     return EXIT.wrongInput;
   }
   if (name === '--help' || name === '-h' || name === 'help') {
     const topic = rest.find((arg) => !arg.startsWith('-'));
-    return topic === undefined ? print(io, generalHelp(await loadGroups())) : runCommand([topic, '--help'], io);
+    return topic === undefined ? print(io, generalHelp(COMMAND_GROUPS)) : runCommand([topic, '--help'], io);
   }
   if (name === '--version') return print(io, `${version()}\n`);
-  const command = await COMMANDS.get(name)?.();
-  if (command === undefined) {
+  const listed = COMMANDS.get(name);
+  if (listed === undefined) {
     const names = [...COMMANDS.keys()];
     return inputError(io, `unknown command "${name}"; valid: ${names.join(', ')}`, nearest(name, names));
   }
+  const command = await listed.load();
   const end = rest.indexOf('--');
   if ((end < 0 ? rest : rest.slice(0, end)).some((arg) => arg === '--help' || arg === '-h'))
-    return print(io, commandHelp(command));
+    return print(io, commandHelp(command, listed.summary));
   const parsed = parseArgs(rest, command.options, command.files);
   if (!('args' in parsed)) {
     reportError(io, parsed.message, parsed.suggestion);

@@ -41,7 +41,6 @@ const MAX_PRINTED_OPERATIONS = 20;
 export const check: Command = {
   name: 'check',
   usage: `check HISTORY --model ${MODEL_IDS.join('|')} | --session GUARANTEE ${SCENARIO_USAGE} [--from FORMAT] [--json]`,
-  summary: 'Check whether a history is linearizable, or keeps a session guarantee.',
   details: [
     'HISTORY is a trace with invoke and return events, a history of Jepsen, or a scenario, which is run first. Operations with',
     'a key are checked key by key. An operation with status fail had no effect. One with status unknown, or without a return,',

@@ -16,7 +16,6 @@ import { SPAN_OPTIONS, explainSpans, readExplainInput } from './explain-spans';
 export const explain: Command = {
   name: 'explain',
   usage: `explain FILE… ${SCENARIO_USAGE} [--step N] [--trace ID] [--follow IDENTIFIER] [--span ID] [--tree] [--against FILE] [--patterns FILE] [--all] [--json]`,
-  summary: 'Explain why a scenario fails and what prevents it, or what failed in a recorded trace.',
   details: [
     'FILE is a scenario, or has spans, for example from OpenTelemetry, Jaeger or Zipkin.',
     'For the logs of a cluster, FILE is their folder. The result lists the leaders and the failovers.',

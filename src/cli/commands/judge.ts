@@ -24,7 +24,6 @@ const PROGRESS_INTERVAL_MS = 2_000;
 export const judge: Command = {
   name: 'judge',
   usage: 'judge FILE|FOLDER [--out FILE] [--json]',
-  summary: 'Check an answer to a puzzle, and print the smallest failure.',
   details: [
     'FILE is the answer, or a scenario that names the puzzle and the answer.',
     'The judge runs the bundled scenarios of the puzzle.',

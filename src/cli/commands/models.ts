@@ -14,7 +14,6 @@ import { EXIT, reportUnknown } from '../output/io';
 export const models: Command = {
   name: 'models',
   usage: 'models [NAME] [--all] [--json | --markdown]',
-  summary: 'List the protocols, or print one with its parameters, roles, messages and invariants.',
   options: [
     { ...ALL_OPTION, summary: 'Print the details of every protocol, also beyond 8 KB.' },
     JSON_OPTION,

@@ -13,7 +13,6 @@ import { newScenario } from './new-scenario';
 export const newProtocol: Command = {
   name: 'new',
   usage: 'new NAME [--from STARTER] [--out FOLDER]',
-  summary: 'Model your own services or protocol in TypeScript: an example, its scenario and the API’s types.',
   details: [
     ...[...STARTERS, STORY_STARTER].map(({ id, summary }) => `${id}: ${summary}`),
     'With the id of a bundled scenario or protocol, it writes one scenario file with that setup, and no code.',

@@ -20,7 +20,6 @@ import { readUtf8Sync } from '../files/read-files';
 export const notes: Command = {
   name: 'notes',
   usage: 'notes [PAGE[#HEADING]] [--questions CHAPTER] [--all] [--json]',
-  summary: 'List the chapter notes, or print a page, a section or the questions of a chapter.',
   details: [
     'PAGE is a name from the list, such as ch8/timeouts, or glossary. For “figure 8-4”, it lists the sections.',
   ],

@@ -13,7 +13,6 @@ import { readUtf8Sync } from '../files/read-files';
 export const puzzle: Command = {
   name: 'puzzle',
   usage: 'puzzle [ID] [--out FOLDER] [--hint 1|2|3] [--solution]',
-  summary: 'List the puzzles, or copy one into a folder to solve it.',
   details: [
     'Existing files are kept. `faultline judge` checks your answer.',
     'In a shared repository, give each author a folder: --out puzzles/ID.AUTHOR.',

@@ -21,7 +21,6 @@ import { table } from '../output/table';
 export const scenarios: Command = {
   name: 'scenarios',
   usage: 'scenarios [ID | WORDS…] [--search TEXT] [--all] [--json]',
-  summary: 'List or search the bundled scenarios and their topics, or print one as YAML.',
   details: ['WORDS are a term, a question, or the number of a figure or a chapter, in English or Russian.'],
   options: [
     { name: 'search', value: 'TEXT', summary: 'Search for TEXT, even if it looks like an id.' },

@@ -14,7 +14,6 @@ const NAME = 'faultline';
 export const skill: Command = {
   name: 'skill',
   usage: 'skill [--out FOLDER]',
-  summary: 'Print the skill that teaches an AI assistant these commands, or copy it.',
   options: [{ name: 'out', value: 'FOLDER', summary: `Write ${NAME}/SKILL.md into this folder of skills.` }],
   files: NO_FILES,
   async run(args, io) {

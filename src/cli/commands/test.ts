@@ -37,7 +37,6 @@ const SKIPPED_FOLDERS = new Set(['node_modules', '.git', 'dist']);
 export const test: Command = {
   name: 'test',
   usage: 'test [FILE|FOLDER…] [OPTION…]',
-  summary: 'Run scenarios as tests. Each expectation is a test case.',
   details: [
     'Without FILE or FOLDER, it runs every *.scenario.yaml in the current folder and below. A failure lists the events',
     'that led to it. `tap` (version 14) and `junit` are reports for continuous integration.',
