@@ -5,7 +5,8 @@ import { sectionsOfLink } from '../matching/document-links';
 import type { NoteSection } from './note-sections';
 import type { Gallery } from '../course/gallery';
 import type { Topic } from '../course/topics';
-import { topicNames } from './scenarios';
+import { createTopicNames } from './scenarios';
+import type { TopicNames } from './scenarios';
 import { createSearch } from './search-index';
 import type { WeightedName } from './search-index';
 import { keywordsOf, stem } from './words';
@@ -25,13 +26,14 @@ export function createNoteSearch(sections: readonly NoteSection[], gallery: Gall
   for (const topic of gallery.topics)
     for (const name of [topic.term, ...topic.aliases])
       topicsByName.set(keyOf(name), [...(topicsByName.get(keyOf(name)) ?? []), topic]);
+  const topicNames = createTopicNames(gallery);
   const search = createSearch(
     sections.map((section) => ({
       item: section,
       title: section.title,
       names: [
         ...headingNames(section, topicsByName.get(keyOf(section.title)) ?? []),
-        ...scenarioNames(section, gallery),
+        ...scenarioNames(section, gallery, topicNames),
       ],
       text: `${section.text} ${section.of}`,
     })),
@@ -56,14 +58,14 @@ function headingNames({ see, title }: NoteSection, topics: readonly Topic[]): We
 }
 
 /** Returns the topics of the scenarios in a section, which rank below its heading. */
-function scenarioNames({ see }: NoteSection, gallery: Gallery): WeightedName[] {
+function scenarioNames({ see }: NoteSection, gallery: Gallery, topicNames: TopicNames): WeightedName[] {
   const [page, anchor] = see.split('#');
   const ids =
     gallery.notes.find((note) => note.page === page)?.sections.find((section) => section.anchor === anchor)
       ?.scenarios ?? [];
   return gallery.scenarios
     .filter(({ id }) => ids.includes(id))
-    .flatMap((scenario) => topicNames(gallery, scenario))
+    .flatMap(topicNames)
     .map(({ name, weight }) => ({ name, weight: weight * 0.8 }));
 }
 

@@ -1,6 +1,6 @@
 /** Interprets a query against the words of an index: corrects typos, splits and joins words, and completes the last. */
 import { editDistance } from '../../base/wording/suggest';
-import { isStopWord, keywordsOf, splitWords, stem } from './words';
+import { isStopWord, splitWords, stem } from './words';
 
 /** One word of a query, as the stems that it may stand for. */
 export interface QueryWord {
@@ -43,7 +43,7 @@ export class Lexicon {
     for (const word of words) this.nameWords.add(word);
     words.slice(1).forEach((word, i) => this.compounds.set(words[i]! + word, [words[i]!, word]));
     if (words.length > 2) this.compounds.set(words.join(''), words);
-    const stems = keywordsOf(name).map((word) => this.add(word));
+    const stems = words.filter((word) => !isStopWord(word)).map((word) => this.add(word));
     this.nameStems.set(name, stems);
     return stems;
   }

@@ -1,5 +1,6 @@
 /** The search for scenarios, by their topics, titles, ids, protocols, sections, glossary terms and full text. */
 import type { Edition } from '../../base/edition';
+import { addTo } from '../../base/structures/collections';
 import { lookUpInBook, missingTexts } from '../book/look-up';
 import type { BookMatch } from '../book/look-up';
 import { figuresInQuery, withoutEditions } from '../book/numbers';
@@ -83,10 +84,11 @@ function scenarioEntries(gallery: Gallery): SearchEntry<GalleryScenario>[] {
     ...pages.flatMap(({ scenarios }) => scenarios),
     ...rest,
   ]);
+  const [topicNames, sections] = [createTopicNames(gallery), sectionNames(gallery)];
   return ordered.map((scenario, position) => ({
     item: scenario,
     title: scenario.title,
-    names: [...topicNames(gallery, scenario), ...otherNames(gallery, scenario)].map(({ name, weight }) => ({
+    names: [...topicNames(scenario), ...otherNames(scenario, sections.get(scenario.id))].map(({ name, weight }) => ({
       name,
       weight: weight * (1 - (ORDER_WEIGHT * position) / ordered.length),
     })),
@@ -94,34 +96,44 @@ function scenarioEntries(gallery: Gallery): SearchEntry<GalleryScenario>[] {
   }));
 }
 
-/** Returns the topics of a scenario with their aliases. `id` is omitted for a scenario that is not bundled. */
-export function topicNames(
-  { topics, glossary }: Pick<Gallery, 'topics' | 'glossary'>,
-  scenario: { readonly id?: string; readonly topics: readonly string[] },
-): WeightedName[] {
-  return scenario.topics.flatMap((term, rank) => {
-    const topic = topics.find((each) => each.term === term);
-    const isStart = scenario.id !== undefined && topic?.start === scenario.id;
-    const weight = isStart ? WEIGHTS.start : WEIGHTS.mainTopic * (0.5 + 0.5 / (rank + 1));
-    const forms = glossary.find(({ title }) => title.toLowerCase() === term.toLowerCase())?.forms ?? [];
-    return [
-      // A term outranks an alias of another topic with the same words.
-      { name: term, weight },
-      ...(topic?.aliases ?? []).map((name) => ({ name, weight: weight * 0.93 })),
-      ...forms.map((name) => ({ name, weight: weight * WEIGHTS.glossary })),
-    ];
-  });
+export type TopicNames = (scenario: { readonly id?: string; readonly topics: readonly string[] }) => WeightedName[];
+
+/** The function returns the topics of a scenario with their aliases. `id` is omitted for a scenario that is not bundled. */
+export function createTopicNames({ topics, glossary }: Pick<Gallery, 'topics' | 'glossary'>): TopicNames {
+  // The first of two equal terms wins.
+  const topicsByTerm = new Map(topics.toReversed().map((topic) => [topic.term, topic]));
+  const formsByTerm = new Map(glossary.toReversed().map(({ title, forms }) => [title.toLowerCase(), forms]));
+  return (scenario) =>
+    scenario.topics.flatMap((term, rank) => {
+      const topic = topicsByTerm.get(term);
+      const isStart = scenario.id !== undefined && topic?.start === scenario.id;
+      const weight = isStart ? WEIGHTS.start : WEIGHTS.mainTopic * (0.5 + 0.5 / (rank + 1));
+      const forms = formsByTerm.get(term.toLowerCase()) ?? [];
+      return [
+        // A term outranks an alias of another topic with the same words.
+        { name: term, weight },
+        ...(topic?.aliases ?? []).map((name) => ({ name, weight: weight * 0.93 })),
+        ...forms.map((name) => ({ name, weight: weight * WEIGHTS.glossary })),
+      ];
+    });
 }
 
-function otherNames({ notes }: Gallery, { id, title, model, covers }: GalleryScenario): WeightedName[] {
-  const sections = notes.flatMap((note) =>
-    note.sections
-      .filter(({ scenarios }) => scenarios.includes(id))
-      .flatMap((section) => [
-        { name: section.title, weight: WEIGHTS.section },
-        { name: note.title, weight: WEIGHTS.page },
-      ]),
-  );
+/** Returns the titles of the sections and the pages that list a scenario, by its id. */
+function sectionNames({ notes }: Gallery): ReadonlyMap<string, readonly WeightedName[]> {
+  const names = new Map<string, WeightedName[]>();
+  for (const note of notes)
+    for (const section of note.sections)
+      for (const id of new Set(section.scenarios)) {
+        addTo(names, id, { name: section.title, weight: WEIGHTS.section });
+        addTo(names, id, { name: note.title, weight: WEIGHTS.page });
+      }
+  return names;
+}
+
+function otherNames(
+  { id, title, model, covers }: GalleryScenario,
+  sections: readonly WeightedName[] = [],
+): WeightedName[] {
   return [
     { name: id, weight: WEIGHTS.id },
     { name: title, weight: WEIGHTS.start },
