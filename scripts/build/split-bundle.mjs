@@ -14,12 +14,21 @@ const [ENTRY_FILE, CLI_FILE, LAZY_FILE] = ['extension.js', 'cli.js', 'core.js'];
 const WORKER_FILES = ['player-worker.js', 'code-worker.js'];
 const WEB_FILE = 'extension-web.js';
 
+/**
+ * Node.js 22 and later keep the compiled core.js in the temporary folder, under a hash of its text. The call does not
+ * throw if that folder cannot be written. The extension does not call it, because it shares its process.
+ */
+const ENABLE_COMPILE_CACHE = "require('node:module').enableCompileCache?.();";
+
 /** Returns the module loader of an entry file. It replaces `require` in every chunk. */
 const loaderOf = (entry) => `
 const loaded = {};
 function load(name) {
   if (!name.startsWith('./')) return require(name);
-  if (!(name in chunks)) Object.assign(chunks, require('./${LAZY_FILE}'));
+  if (!(name in chunks)) {
+    ${entry === CLI_FILE ? ENABLE_COMPILE_CACHE : ''}
+    Object.assign(chunks, require('./${LAZY_FILE}'));
+  }
   return (loaded[name] ??= chunks[name]({}, load));
 }
 module.exports = load('./${entry}');

@@ -11,7 +11,10 @@ import { zipEntries } from '../../scripts/zip.mjs';
 
 const require = createRequire(import.meta.url);
 
-test('prints its version without the core', async () => {
+test.each([
+  ['--version', `${require('../../package.json').version}\n`],
+  ['--help', expect.stringContaining('  explain    Explain why a scenario fails')],
+])('prints %s without the core', async (option, expected) => {
   const script = String(
     zipEntries(vsix)
       .find(({ name }) => name === 'extension/dist/cli.js')!
@@ -25,13 +28,13 @@ test('prints its version without the core', async () => {
     runInNewContext(script, {
       __dirname: join(root, 'dist'),
       module: {},
-      process: { argv: ['node', 'faultline', '--version'], stdout: stream, stderr: stream },
+      process: { argv: ['node', 'faultline', option], stdout: stream, stderr: stream },
       require(name: string) {
         required.push(name);
         return require(name);
       },
     });
   });
-  expect(output).toBe(`${require('../../package.json').version}\n`);
+  expect(output).toEqual(expected);
   expect(required).not.toContain('./core.js');
 });

@@ -27,8 +27,9 @@ import { EXIT, formatLines, inputError, printDiagnostic } from '../output/io';
 import type { ExitStatus, Io } from '../output/io';
 import { readRun } from '../inputs/read-run';
 import type { Run } from '../inputs/read-run';
-import { DURATION_UNIT_OPTION, FROM_OPTION } from '../inputs/read-recording';
+import { FROM_OPTION } from '../inputs/read-recording';
 import { SCENARIO_OPTIONS, SCENARIO_USAGE } from '../inputs/read-scenarios';
+import { DURATION_UNIT_OPTION } from '../inputs/recording-options';
 
 const DEFAULT_MAX_STATES = 2_000_000;
 /** Upper bound for `--max-states`. More states would exceed the memory of most machines. */

@@ -12,7 +12,7 @@ import { reportLines, treeReportLines } from '../../trace/span-report/report';
 import { notAnalyzedText } from '../../trace/span-report/text';
 import type { Span } from '../../spans/span';
 import { listText } from '../../trace/labels/wording';
-import type { Args, Option } from '../args';
+import type { Args } from '../args';
 import { isJoinedInput } from '../inputs/input';
 import { EXIT, inputError, printDiagnostic } from '../output/io';
 import type { ExitStatus, Io } from '../output/io';
@@ -20,31 +20,9 @@ import { followOutputOf } from '../output/follow';
 import type { FollowOutput } from '../output/follow';
 import { overlapOutputOf } from '../output/overlaps';
 import { pagedLines } from '../output/paged';
-import {
-  FOLLOW_OPTION,
-  TRACE_OPTION,
-  followError,
-  notesWithoutHoles,
-  readRecording,
-  reportNotes,
-  reportReadProblems,
-} from '../inputs/read-recording';
+import { notesWithoutHoles, readRecording, reportNotes, reportReadProblems } from '../inputs/read-recording';
 import type { Recording } from '../inputs/read-recording';
-
-export const SPAN_OPTIONS: readonly Option[] = [
-  TRACE_OPTION,
-  FOLLOW_OPTION,
-  {
-    name: 'span',
-    value: 'ID',
-    summary: 'Explain only this span and its descendants, and list the requests that overlap its statement.',
-  },
-  {
-    name: 'tree',
-    summary: 'Print the spans as a tree that is unfolded at the first finding. --all unfolds every row.',
-  },
-  { name: 'against', value: 'FILE', summary: 'Compare the time table with that of a trace in this file.' },
-];
+import { followError } from '../inputs/recording-options';
 
 export async function explainSpans(input: ExplainInput, args: Args, io: Io): Promise<ExitStatus> {
   const optionError = followError(args);

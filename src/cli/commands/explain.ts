@@ -1,17 +1,13 @@
 /** `faultline explain`: selects the explanation for the kind of input. */
-import { clusterLogsOf } from '../../trace/cluster/report';
 import { JSON_OPTION } from '../command';
 import type { Command } from '../command';
 import { findInput, namesScenario } from '../inputs/input';
-import { EXIT, inputError } from '../output/io';
-import { PATTERNS_OPTION } from '../inputs/log-patterns';
+import { inputError } from '../output/io';
 import { ALL_OPTION } from '../output/paged';
 import { SCENARIO_OPTIONS, SCENARIO_USAGE } from '../inputs/read-scenarios';
 import { namesScenarioFolder } from '../inputs/scenario-beside';
-import { explainLogs } from './explain-logs';
 import { STEP_OPTION, explainScenario } from './explain-scenario';
-import { DURATION_UNIT_OPTION } from '../inputs/read-recording';
-import { SPAN_OPTIONS, explainSpans, readExplainInput } from './explain-spans';
+import { DURATION_UNIT_OPTION, PATTERNS_OPTION, SPAN_OPTIONS } from '../inputs/recording-options';
 
 export const explain: Command = {
   name: 'explain',
@@ -38,9 +34,6 @@ export const explain: Command = {
     if (misplaced !== undefined && (isScenario || 'path' in findInput(args.files[0]!)))
       return inputError(io, `--${misplaced.name} is for ${isScenario ? 'recorded traces' : 'scenarios'} only`);
     if (isScenario) return explainScenario(args, io);
-    const input = await readExplainInput(args, io);
-    if (input === undefined) return EXIT.wrongInput;
-    const logs = clusterLogsOf(input.reader.trace);
-    return logs === undefined ? explainSpans(input, args, io) : explainLogs(input, logs, args, io);
+    return (await import('./explain-recording')).explainRecording(args, io);
   },
 };

@@ -3,19 +3,12 @@ import type { LogPatterns } from '../../formats/cluster/rules/patterns';
 import { patternFilesIn } from '../../formats/files/folder';
 import { NOT_UTF8, decodeFile } from '../../formats/io/normalize';
 import { parsePatterns } from '../../log-patterns/parse';
-import type { Args, Option } from '../args';
+import type { Args } from '../args';
 import { cannotReadText, isFileError } from '../files/file-error';
 import { reportError, reportProblems } from '../output/io';
 import type { Io } from '../output/io';
 import { LOCAL_FILES } from './input';
 import { readBytes } from '../files/read-files';
-
-export const PATTERNS_OPTION: Option = {
-  name: 'patterns',
-  value: 'FILE',
-  repeatable: true,
-  summary: 'For the logs of a cluster: a pattern file. Default: the files *.log-patterns.yaml beside the logs.',
-};
 
 /** Reads the pattern files, and reports their problems. An invalid file is omitted, so that the logs still open. */
 export async function readPatterns(args: Args, io: Io): Promise<LogPatterns[]> {

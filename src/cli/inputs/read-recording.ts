@@ -20,6 +20,7 @@ import { readPatterns } from './log-patterns';
 import { pipedBytes } from '../files/piped-input';
 import { openInput, readChunks } from '../files/read-files';
 import { SCENARIO_OPTIONS } from './read-scenarios';
+import { FOLLOW_OPTION, TRACE_OPTION } from './recording-options';
 
 export interface Recording {
   /** The name of the input in messages. */
@@ -44,31 +45,6 @@ export const FROM_OPTION: Option = {
   value: 'FORMAT',
   choices: READABLE,
   summary: `The format of a trace that Faultline does not recognize: ${READABLE.join(', ')}.`,
-};
-
-export const TRACE_OPTION: Option = {
-  name: 'trace',
-  value: 'ID',
-  summary: 'The trace of a file with spans. Default: the worst one, by its failures and then by its duration.',
-};
-
-export const FOLLOW_OPTION: Option = {
-  name: 'follow',
-  value: 'IDENTIFIER',
-  summary: 'The requests of a file with spans that record an identifier, such as "order 116".',
-};
-
-/** Returns an error message if another option also selects what `--follow` selects. */
-export function followError(args: Args): string | undefined {
-  const other = ['trace', 'execution', 'span', 'tree', 'against'].find((name) => args.has(name));
-  return args.has('follow') && other !== undefined ? `--follow cannot be used with --${other}` : undefined;
-}
-
-export const DURATION_UNIT_OPTION: Option = {
-  name: 'duration-unit',
-  value: 'UNIT',
-  choices: ['ns', 'us', 'ms', 's'],
-  summary: 'The unit of the durations in rows of spans, if the file does not name it: ns, us, ms or s.',
 };
 
 export const EXECUTION_OPTION: Option = {

@@ -9,7 +9,6 @@ import { namesScenario } from './input';
 import { printDiagnostic } from '../output/io';
 import type { Io } from '../output/io';
 import { joinPath } from '../files/paths';
-import { readRecording, reportReadProblems } from './read-recording';
 import { readScenario } from './read-scenarios';
 import type { NamedScenario } from './read-scenarios';
 
@@ -43,6 +42,7 @@ export async function readRun(args: Args, io: Io): Promise<Run | undefined> {
     if (end.error !== undefined) printDiagnostic(io, codeProblemText(source, 'error', end.error));
     return { displayPath: source.displayPath, trace, source };
   }
+  const { readRecording, reportReadProblems } = await import('./read-recording');
   const history = HISTORY_NAMES.map((each) => joinPath(name, each)).find((path) => existsSync(path));
   const options = args.has('execution') ? { execution: Number(args.value('execution')) } : {};
   const recording = await readRecording({ ...args, files: [history ?? name] }, io, options);
