@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import * as esbuild from 'esbuild';
 import { engineBundle } from './engine.mjs';
 import { writeGallery } from './gallery.mjs';
+import { removeLessonResults, writeLessonResults } from './lessons.mjs';
 import { writeScenarioSchema } from './schema.mjs';
 import { withSharedCore } from './split-bundle.mjs';
 import { alias, root } from '../shell.mjs';
@@ -21,6 +22,7 @@ const REQUIRED_ENTRIES = { cli: ['cli', 'engine', 'player'], player: ['player', 
  */
 export async function buildAll({ watch = false, production = false, tests = false, only } = {}) {
   mkdirSync(join(root, 'dist'), { recursive: true });
+  removeLessonResults();
   const metafiles = [];
   let ok = true;
   for (const options of bundles({ production, tests })) {
@@ -36,8 +38,11 @@ export async function buildAll({ watch = false, production = false, tests = fals
   }
   if (ok) await writeGallery();
   if (ok && only === undefined) await writeScenarioSchema();
-  // The notices describe a whole package: the VSIX, or the npm package of the CLI.
-  if (ok && production && (only === undefined || only === 'cli')) writeThirdPartyNotices(metafiles);
+  // A whole package is the VSIX, or the npm package of the CLI.
+  if (ok && production && (only === undefined || only === 'cli')) {
+    writeThirdPartyNotices(metafiles);
+    await writeLessonResults();
+  }
   return ok;
 }
 

@@ -59,7 +59,7 @@ export function cached(name, key, compute) {
   return entry.value;
 }
 
-function readJson(path) {
+export function readJson(path) {
   const bytes = readIfPresent(path);
   return bytes === undefined ? undefined : JSON.parse(bytes.toString());
 }

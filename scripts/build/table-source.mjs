@@ -26,7 +26,12 @@ const stubs = {
  * Bundles `contents`, whose imports are relative to the project's root. `code` has no comments, types or unused
  * functions, so their edits keep a cached result. `imports` has the direct imports of each source file.
  */
-export async function bundleCompiler(contents) {
+export function bundleCompiler(contents) {
+  return bundleSource(contents, [stubs]);
+}
+
+/** As `bundleCompiler`, but with the real tables and panels unless a plugin replaces them. */
+export async function bundleSource(contents, plugins = []) {
   const { outputFiles, metafile } = await esbuild.build({
     absWorkingDir: root,
     stdin: { contents, resolveDir: root },
@@ -40,7 +45,7 @@ export async function bundleCompiler(contents) {
     lineLimit: 120,
     legalComments: 'none',
     logLevel: 'warning',
-    plugins: [stubs],
+    plugins,
   });
   const sources = Object.keys(metafile.inputs).filter((path) => path.startsWith('src/'));
   const imports = new Map(sources.map((path) => [path, metafile.inputs[path].imports.map((each) => each.path)]));

@@ -68,7 +68,8 @@ export const COMMAND_GROUPS: CommandGroups = {
       load: async () => (await import('./commands/notes')).notes,
     },
     docs: {
-      summary: 'List the pages of the manual, or print one: the scenario format, the API for your own protocol, and more.',
+      summary:
+        'List the pages of the manual, or print one: the scenario format, the API for your own protocol, and more.',
       load: async () => (await import('./commands/docs')).docs,
     },
     skill: {

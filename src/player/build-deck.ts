@@ -1,5 +1,6 @@
 /** Builds the deck of a chapter, or of files and folders. */
 import { editionOf } from '../base/edition';
+import { memoizeLoad } from '../base/structures/memoize';
 import { movedToText, pathSectionOf, sectionTitle } from '../notes/book/path-sections';
 import { slugOf } from '../notes/markdown/anchors';
 import { CHAPTERS, chapterName } from '../notes/course/chapters';
@@ -34,6 +35,7 @@ import { earlyOutcomes, withQuestionsFirst } from './question-order';
 import type { FilePages } from './question-order';
 import { chapterAtLine, presentedChapter } from './markdown/presented-chapter';
 import { signedNotesOf, unpinnedNote } from './workspace/unpinned-notes';
+import type { ResultCache } from './results/result-cache';
 import { withExecutions } from './run/executions';
 
 /** A key of `CHAPTERS`, or the addresses of runs, Markdown files and folders. */
@@ -63,6 +65,8 @@ export interface BuiltDeck {
   /** The address of each page's run, by the page's id. The deck omits it, so that an export reveals no path. */
   readonly sources: ReadonlyMap<string, string>;
   readonly runs: PageList['runs'];
+  /** Has the pictures for paper that the build has drawn of the deck's lessons. */
+  readonly pictures: ResultCache;
   /** The texts of recordings that the pages include if they are selected. */
   readonly quotations: readonly Quotation[];
   /** The ids of the pages that show an inserted picture. */
@@ -155,6 +159,7 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
     warnings: [...disclosures, ...omissions, ...warnings],
     sources: list.sources,
     runs: list.runs,
+    pictures: list.results.pictures,
     quotations: [...list.quotations.values()],
     insertedPages: list.insertedPages,
     hasSkippedDiagrams: added.hasSkipped,
@@ -312,11 +317,14 @@ function reachableSections({ notes, sections, whatIf }: Run): string[] {
 async function sectionsOf(pages: readonly Page[], environment: Environment): Promise<Deck['sections']> {
   const sees = new Set(pages.flatMap(({ run }) => (run ? reachableSections(run) : [])));
   const sections: [string, ChapterSection][] = [];
+  const read = memoizeLoad(async ({ page, path }: Environment['gallery']['notes'][number]) =>
+    readPage(page, await environment.readText(environment.bundled(path))),
+  );
   for (const see of sees) {
     const [page = '', anchor] = see.split('#');
     const note = environment.gallery.notes.find((each) => each.page === page);
     if (note === undefined) continue;
-    const { blocks } = readPage(page, await environment.readText(environment.bundled(note.path)));
+    const { blocks } = await read(note);
     const at = blocks.findIndex(
       (block) => block.kind === 'heading' && (anchor === undefined || block.anchor === currentAnchor(page, anchor)),
     );

@@ -135,6 +135,8 @@ export interface Environment {
   notesOf(address: string): Promise<readonly ReaderNote[]>;
   /** Resolves to undefined if the input is a what-if, to which the variants of its file do not belong. */
   workspace?(): Promise<Workspace | undefined>;
+  /** Returns the text of a file in `dist`. Without it, an export computes the results of the bundled lessons too. */
+  readonly readBuilt?: (name: string) => Promise<string>;
   /** Runs a job to its end. It may reject to cancel the export. */
   complete<T>(job: Generator<void, T>): Promise<T>;
   /**

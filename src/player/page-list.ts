@@ -5,13 +5,15 @@ import { PREDICTIONS } from '../notes/predictions/all';
 import { experimentsOf, lessonTextOf } from '../notes/course/lessons';
 import { originalsOf } from '../notes/course/namesake';
 import { puzzleOfScenario } from '../puzzles/catalogue';
-import { unmatchedProblems } from '../scenario/run/unmatched';
 import type { Quotation, Quoted } from '../sharing/quotations';
 import type { Article, Html, Page } from './deck';
 import { OmittedFileError, PageError } from './run/embed-run';
 import type { Environment, LoadedRun } from './environment';
 import { paragraphHtml } from './html/html';
 import type { DocumentReview } from './review/review';
+import { createDeckResults } from './results/lesson-results';
+import type { DeckResults } from './results/lesson-results';
+import { runWarningsOf } from './run/scenario-experiments';
 import { remedyOf } from './run/remedy';
 import { predictionQuestions, runPage } from './run/run-page';
 import type { RunPage, RunPageOptions } from './run/run-page';
@@ -39,6 +41,7 @@ interface TextLink {
 export interface PageList {
   readonly environment: Environment;
   readonly pages: Page[];
+  readonly results: DeckResults;
   /** The failures, each with the title of its page. */
   readonly errors: readonly string[];
   readonly warnings: string[];
@@ -83,12 +86,14 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
   const runsByPage = new Map<string, LoadedRun>();
   const furtherExecutions = new Map<string, readonly Page[]>();
   const quotations = new Map<string, Quotation>();
+  const results = createDeckResults(environment.readBuilt);
   const uniqueId = anchorMaker(2);
   uniqueId('contents');
   const add = (page: Page): void => void pages.push({ ...page, id: uniqueId(page.id || 'page') });
   return {
     environment,
     pages,
+    results,
     errors,
     warnings,
     omittedDiagrams: [],
@@ -117,10 +122,11 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
       const bundled = environment.gallery.scenarios.find(
         ({ path, title }) => environment.bundled(path) === address && title === draft?.scenario.title,
       );
+      if (bundled !== undefined) await results.load(bundled.id);
       const originals =
         draft &&
         originalsOf(environment.gallery, address === undefined ? '' : environment.nameOf(address), draft.scenario);
-      for (const warning of [...runWarnings(loaded, name), ...diagramWarnings(run, name)])
+      for (const warning of [...runWarnings(loaded, name, results), ...diagramWarnings(run, name)])
         if (!warnings.includes(warning)) warnings.push(warning);
       const written = options.questions ?? [];
       const questions =
@@ -140,7 +146,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
         id: options.id ?? built.id,
         title: diagramOriginOf(trace)?.diagram.title || built.title,
         execution: pageExecutionOf(trace),
-        remedy: remedies && (await remedyOf(draft!, remedies, bundled, environment)),
+        remedy: remedies && (await remedyOf(draft!, remedies, bundled, environment, results.experiments)),
         experiments: bundled && pageExperiments(bundled.id, built),
       };
       if (heading === undefined) add({ ...page, puzzle: puzzleArticle(bundled?.id) });
@@ -183,7 +189,7 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
 
   /** Keeps the texts of the quotations out of the page. */
   async function pageOf(run: LoadedRun, options: RunPageOptions): Promise<Omit<RunPage, 'quotations'>> {
-    const job = runPage(run, { ...options, quoted: options.quoted ?? environment.quoted });
+    const job = runPage(run, { ...options, quoted: options.quoted ?? environment.quoted }, results.experiments);
     const { quotations: offered, ...page } = await environment.complete(job);
     for (const quotation of offered) if (!quotations.has(quotation.key)) quotations.set(quotation.key, quotation);
     return page;
@@ -226,15 +232,10 @@ function pageExperiments(id: string, { lesson, run }: Page): Page['experiments']
   return { buttons, choices: run.questions[0]?.id === undefined ? [] : choices };
 }
 
-/**
- * Returns the warnings of a scenario's run, such as a fault without effect or a hidden verdict. A what-if has none: its
- * change may prevent a fault of the original, and its line numbers belong to no file.
- */
-function runWarnings({ draft, trace, isWhatIf }: LoadedRun, pageName: string): string[] {
-  const problems = draft === undefined || isWhatIf === true ? [] : unmatchedProblems(draft.text, draft.scenario, trace);
-  return problems
-    .filter(({ severity }) => severity === 'warning')
-    .map(({ line, message }) => `Scenario “${pageName}”, line ${line}: ${message}`);
+/** A what-if has no warnings: its change may prevent a fault of the original, and its line numbers belong to no file. */
+function runWarnings({ draft, trace, isWhatIf }: LoadedRun, pageName: string, results: DeckResults): string[] {
+  const problems = draft === undefined || isWhatIf === true ? [] : runWarningsOf(draft, trace, results.experiments);
+  return problems.map(({ line, message }) => `Scenario “${pageName}”, line ${line}: ${message}`);
 }
 
 /** Returns the warnings of a Mermaid or PlantUML diagram. The omissions of a page state those of another format. */

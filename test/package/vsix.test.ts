@@ -32,6 +32,7 @@ const required = [
   'dist/player.css',
   'dist/player-worker.js',
   'dist/gallery.json',
+  'dist/lessons/reply-lost.json',
   'dist/third-party-notices.txt',
   'media/schema/log-patterns.schema.json',
   'media/schema/scenario.schema.json',
@@ -42,6 +43,7 @@ const required = [
 const allowed = [
   /^\[Content_Types\]\.xml$/,
   /^extension\.vsixmanifest$/,
+  /^dist\/lessons\/[\w-]+\.json$/,
   /^dist\/codicon[\w-]*\.ttf$/,
   /^media\/scenarios\/[\w-]+\/[\w-]+\.scenario\.yaml$/,
   /^media\/traces\/[\w-]+\/([\w-]+\.log|README\.md)$/,
@@ -160,10 +162,10 @@ test('contains the engine for user-written protocols once, with its licences', (
     expect(notices).toContain(name);
 });
 
-test('is smaller than 6.5 MB', () => {
+test('is smaller than 7.5 MB', () => {
   const packedBytes = entries.reduce((sum, entry) => sum + entry.packedBytes, 0);
   expect(packedBytes).toBeGreaterThan(0);
-  expect(packedBytes).toBeLessThan(6_500_000);
+  expect(packedBytes).toBeLessThan(7_500_000);
 });
 
 test('contains the entry points that the manifest names', () => {

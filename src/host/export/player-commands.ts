@@ -224,7 +224,7 @@ async function build(
         const built = inView(deck, shownViewOf(source.screen));
         source.selection.offer(built.quotations);
         if (built.errors.length < built.deck.pages.length)
-          return { ...built, html: await playerHtml(built.deck, environment, target) };
+          return { ...built, html: await playerHtml(built.deck, environment, target, built.pictures) };
         void window.showErrorMessage(remarksText([...built.errors, ...built.omissions], publication.warnings()));
         return undefined;
       },

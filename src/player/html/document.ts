@@ -1,11 +1,14 @@
 /** Writes a deck and its player as one HTML file. The policy allows only the embedded code, and no network. */
-import { gzipSync, strToU8 } from 'fflate';
+import { strToU8 } from 'fflate';
 import { DARK, LIGHT, RULES } from '../../diagram/style';
 import { htmlText } from '../../notes/markdown/html-text';
 import type { Deck } from '../deck';
 import type { Environment } from '../environment';
+import { NO_CACHE } from '../results/result-cache';
+import type { ResultCache } from '../results/result-cache';
 import { handoutParts } from './handout';
 import { base64Of } from './html';
+import { packedScript } from './packed-script';
 import { legendHtml } from './legend';
 import { linkWorker } from './link-worker';
 import { summaryTablesHtml } from './summary-html';
@@ -29,6 +32,7 @@ export async function playerHtml(
   deck: Deck,
   { readBuilt, sha256, complete }: DocumentHost,
   target: PlayerTarget = 'file',
+  pictures: ResultCache = NO_CACHE,
 ): Promise<string> {
   const script = await readBuilt('player.js');
   const style = `${THEMES}\n${RULES}\n${await readBuilt('player.css')}`;
@@ -45,15 +49,21 @@ export async function playerHtml(
     "form-action 'none'",
   ];
   // The legend of a chapter lists the signs in the handout's diagrams.
-  const handout = target === 'file' || deck.isChapter ? await complete(handoutParts(deck)) : undefined;
+  const handout = target === 'file' || deck.isChapter ? await complete(handoutParts(deck, pictures)) : undefined;
   const printed = target === 'file' ? handout!.pages + (await complete(handout!.appendix())) : '';
   const spaceTimeHandout = async (): Promise<string> =>
-    deck.view === 'sequence' ? (await complete(handoutParts({ ...deck, view: undefined }))).pages : handout!.pages;
+    deck.view === 'sequence'
+      ? (await complete(handoutParts({ ...deck, view: undefined }, pictures))).pages
+      : handout!.pages;
   const legend = deck.isChapter ? legendHtml(await spaceTimeHandout()) : undefined;
   const legendSection =
     legend === undefined
       ? ''
       : `<section class="p-printed-legend"><h2>How to read the diagrams</h2>${legend}</section>`;
+  const [packedDeck, packedWorker] = await Promise.all([
+    packedScript('deck', JSON.stringify({ ...deck, legend })),
+    worker === undefined ? '' : packedScript('worker', worker),
+  ]);
   // The player starts before the browser parses the handout and the worker.
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
@@ -61,10 +71,10 @@ export async function playerHtml(
 <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="referrer" content="no-referrer">
 <title>${htmlText(deck.title)}</title><link rel="icon" href="data:,"><style>${style}</style></head><body>
 <div id="player"></div>
-${packed('deck', JSON.stringify({ ...deck, legend }))}
+${packedDeck}
 <script>${script}</script>
 <main id="handout">${target === 'file' ? printed + legendSection + summarySection(deck) : ''}</main>
-${worker === undefined ? '' : packed('worker', worker)}
+${packedWorker}
 </body></html>
 `;
 }
@@ -73,9 +83,4 @@ ${worker === undefined ? '' : packed('worker', worker)}
 function summarySection({ title, summary }: Deck): string {
   if (summary === undefined) return '';
   return `<section class="p-printed-summary"><h1>Summary: <span class="p-deck-title">${htmlText(title)}</span></h1>${summaryTablesHtml(summary)}</section>`;
-}
-
-/** Without a modification time, the same input gives the same file. */
-function packed(id: string, text: string): string {
-  return `<script type="text/plain" id="${id}">${base64Of(gzipSync(strToU8(text), { mtime: 0 }))}</script>`;
 }

@@ -2,33 +2,22 @@
  * Renders a deck without steps, for printing and for file previews that run no scripts. Paper has the questions of the
  * runs and all answers after the last page. A screen folds each answer and each run.
  */
-import { lookOfSentence, shownSentence } from '../../diagram/content/result/sentence';
-import type { FigureBlock } from '../../formats/svg/figures';
-import { footBlock } from '../../formats/svg/foot';
-import { HEADS_PX } from '../../formats/svg/lane-headers';
-import type { SvgNote } from '../../formats/svg/options';
-import { px } from '../../formats/svg/xml';
 import { htmlText } from '../../notes/markdown/html-text';
 import type { LessonEnding } from '../../rpc/lesson';
 import type { Deck, Html, Note, Page, Question, Remedy, Run, TimelineSteps } from '../deck';
-import { markupHtml, paragraphHtml } from './html';
+import { markupHtml, paragraphHtml, svgHtml } from './html';
+import { printedRun } from './printed-run';
+import type { PrintedRun } from './printed-run';
+import { NO_CACHE } from '../results/result-cache';
+import type { ResultCache } from '../results/result-cache';
 import { noteNumberHtml } from './note-html';
-import { stepOfClosingState } from '../run/closing-state';
-import { openRun } from '../run/open-run';
-import type { OpenRun } from '../run/open-run';
 import { pairNamesOf } from '../run/pair-names';
 import type { PairNames } from '../run/pair-names';
 import { sourceLineOf } from './source-line';
-import { causeHighlight } from '../../trace/highlight';
-import { titleOf } from '../../trace/trace';
 import { diagramName } from '../../base/diagram-view';
-import { sequenceHtml } from './printed-sequence';
-import { introductionHtml } from './printed-system';
 import { QUESTION_NUMBER, answerHtml, answerSheet, questionHtml, questionSheets } from './question-sheets';
 import type { PrintedAnswer, PrintedCard } from './question-sheets';
 
-const WIDTH_PX = 480;
-const SIDE_PX = 320;
 /** Beside a main picture, a taller space-time diagram would take a sheet of its own. */
 const MAX_SECONDARY_HEIGHT_PX = 800;
 /** The max height of a diagram in a pair, relative to its width, that leaves space for the notes on its sheet. */
@@ -51,18 +40,18 @@ export interface Handout {
   appendix(): Generator<void, Html>;
 }
 
-export function* handoutOf(deck: Deck): Generator<void, Html> {
-  const { pages, appendix } = yield* handoutParts(deck);
+export function* handoutOf(deck: Deck, pictures: ResultCache = NO_CACHE): Generator<void, Html> {
+  const { pages, appendix } = yield* handoutParts(deck, pictures);
   return pages + (yield* appendix());
 }
 
-export function* handoutParts({ title, pages, view }: Deck): Generator<void, Handout> {
+export function* handoutParts({ title, pages, view }: Deck, pictures: ResultCache): Generator<void, Handout> {
   const folds: PrintedAnswer[] = [];
   const cards: PrintedCard[] = [];
   let html = NOTICE + (pages[0]?.title === title ? '' : `<h1>${htmlText(title)}</h1>`);
   for (const [k, written] of pages.entries()) {
     const earlier = earlierRunsOf(written, pages.slice(0, k));
-    const page = { ...withoutAskedQuestions(written, earlier), view: written.view ?? view, fullTitle: written.title };
+    const page = printedPage(withoutAskedQuestions(written, earlier), written.title, written.view ?? view, pictures);
     const attribute = switchAttribute(page);
     const ownCards = cardsOf(page);
     const addAnswer: AddAnswer = (answer) => {
@@ -88,6 +77,16 @@ export function* handoutParts({ title, pages, view }: Deck): Generator<void, Han
   };
 }
 
+function printedPage(page: Page, fullTitle: string, view: Page['view'], pictures: ResultCache): PrintedPage {
+  const { run, lesson, remedy } = page;
+  return {
+    ...page,
+    fullTitle,
+    open: run && printedRun(run, view, listedNotesOf(run), pictures),
+    remedy: lesson && remedy && { ...remedy, open: printedRun(remedy.run, view, [], pictures) },
+  };
+}
+
 /** Returns the earlier diagrams of the same events. An added diagram does not count, because a switch can hide it. */
 function earlierRunsOf({ run }: Page, earlier: readonly Page[]): Run[] {
   const isSame = (other: Run): boolean => other.jsonl === run?.jsonl && other.events.join() === run.events.join();
@@ -102,14 +101,15 @@ function withoutAskedQuestions(page: Page, earlier: readonly Run[]): Page {
   return { ...page, title: titleWithoutOutcome(page), run: { ...page.run!, questions } };
 }
 
-function cardsOf(page: Page): PrintedCard[] {
-  const { run, lesson } = page;
-  if (run === undefined) return [];
+function cardsOf(page: PrintedPage): PrintedCard[] {
+  const { open, lesson } = page;
+  if (open === undefined) return [];
   const introduction = lesson ? markupHtml(lesson.introduction) : htmlText(titleWithoutOutcome(page));
   const attribute = switchAttribute(page);
-  return run.questions
+  const pictureOf = open.questionPicture;
+  return open.run.questions
     .toSorted((a, b) => a.lastShown - b.lastShown)
-    .map((question) => ({ introduction, run, question, answer: answerHtml(question), attribute }));
+    .map((question) => ({ introduction, question, pictureOf, answer: answerHtml(question), attribute }));
 }
 
 function extendLastAnswer(answers: PrintedAnswer[], html: Html): void {
@@ -125,6 +125,13 @@ function switchAttribute({ isAdded, isExtra }: Page): string {
 interface PrintedPage extends Page {
   /** The title in the player. A further diagram of a run has a shorter `title`. */
   readonly fullTitle: string;
+  readonly open: PrintedRun | undefined;
+  /** Only a lesson is printed beside its remedy. */
+  readonly remedy: PrintedRemedy | undefined;
+}
+
+interface PrintedRemedy extends Remedy {
+  readonly open: PrintedRun;
 }
 
 /** Stores an answer, and returns the reference to it. */
@@ -182,10 +189,9 @@ function headingHtml(page: PrintedPage, runTitle?: string): Html {
 }
 
 function pageHtml(page: PrintedPage, earlier: readonly Run[], addAnswer: AddAnswer, placeVerdict: PlaceVerdict): Html {
-  const { html, omissions, run, timeline, isContinued, lesson, details = '' } = page;
+  const { html, omissions, run, open, timeline, isContinued, lesson, details = '' } = page;
   const text = withPrintedFolds(html, addAnswer);
-  const open = run && printedRun(run, page.view);
-  const heading = isContinued ? '' : headingHtml(page, open && titleOf(open.trace));
+  const heading = isContinued ? '' : headingHtml(page, open?.facts().title);
   const remarks = omissions.map(paragraphHtml).join('');
   if (run === undefined || open === undefined)
     return `${heading}${timeline ? timelineHtml(timeline) : ''}${text}${remarks}`;
@@ -193,32 +199,22 @@ function pageHtml(page: PrintedPage, earlier: readonly Run[], addAnswer: AddAnsw
   const head = heading + (lead ? `<div class="p-card">${lead.html}</div>` : '') + quizHtml(run.questions);
   // A browser does not print the content of a closed <details>, so the run follows it and the style sheet hides it.
   const fold = '<details class="p-fold p-screen-only"><summary>Diagram and notes</summary></details>';
-  const opening = lesson === undefined ? text : introductionHtml(open, markupHtml(lesson.introduction));
+  const system = lesson === undefined || earlier.length > 0 ? '' : open.system();
+  const opening = lesson === undefined ? text : openingHtml(markupHtml(lesson.introduction), system);
   const closing = `<div>${endingHtml(lesson?.ending)}<div class="p-sheet-details">${details}</div></div>`;
   const body =
     earlier.length > 0
       ? repeatedRunHtml(open, earlier)
-      : opening + runHtml(open, lesson && page.remedy, closing, placeVerdict, hasSystemPicture(opening));
+      : opening + runHtml(open, page.remedy, closing, placeVerdict, system !== '');
   return `<div class="p-sheet-frame">${head}${fold}<div>${body}${remarks}</div></div>`;
-}
-
-interface PrintedRun extends OpenRun, Pick<Page, 'view'> {
-  /** The notes whose numbers are in the diagram, which may have no time axis. */
-  readonly numbered: readonly Note[];
-}
-
-function printedRun(run: Run, view: Page['view'], notes = listedNotesOf(run)): PrintedRun {
-  const drawn = new Set(run.events);
-  const numbered = notes.filter(({ event, letter }) => drawn.has(event) && letter === undefined);
-  return { ...openRun(run, WIDTH_PX, { notes: badgeNotes(numbered) }), view, numbered };
 }
 
 function listedNotesOf({ notes }: Run): Note[] {
   return notes.filter(({ html, role }) => html !== '' && role === undefined).sort((a, b) => a.event - b.event);
 }
 
-function badgeNotes(notes: readonly Note[]): SvgNote[] {
-  return notes.map(({ event }) => ({ event, text: '' }));
+function openingHtml(introduction: Html, system: Html): Html {
+  return system === '' ? `<p>${introduction}</p>` : `<div class="p-opening"><p>${introduction}</p>${system}</div>`;
 }
 
 function endingHtml(ending: LessonEnding | undefined): Html {
@@ -249,13 +245,13 @@ function screenOnly(content: Html): Html {
 
 /** `notes` omit the document's text, which is printed elsewhere. */
 function notesHtml(open: PrintedRun, notes: readonly Note[]): Html {
-  const timeHtml = (step: number, label: Html): Html =>
-    `<p class="p-note-time">${label}<b>${htmlText(open.steps[step]!.time || open.captionOf(step))}</b></p>`;
+  const timeHtml = (event: number, label: Html): Html =>
+    `<p class="p-note-time">${label}<b>${htmlText(open.timeOf(event))}</b></p>`;
   const noteEntry = (note: Note): Html => {
     const { event, html } = note;
     const number = open.numbered.indexOf(note) + 1;
     const label = number === 0 ? '' : `${noteNumberHtml(number)} `;
-    return `<div class="p-note">${event < 0 ? '' : timeHtml(open.stepOf(event), label)}${html}</div>`;
+    return `<div class="p-note">${event < 0 ? '' : timeHtml(event, label)}${html}</div>`;
   };
   return notes.map(noteEntry).join('');
 }
@@ -277,32 +273,28 @@ function repeatedRunHtml(open: PrintedRun, earlier: readonly Run[]): Html {
   const notes = listed.filter((note) => !printed.has(keyOf(note)));
   // The sheet can have the notes of another run, with the same numbers and letters.
   const reference = notes.length < listed.length ? EARLIER_NOTES : '';
-  return sheetHtml(messagesHtml(diagramName(open.view), open), reference + notesHtml(open, notes));
-}
-
-function verdictHtml({ scene }: OpenRun): Html {
-  const sentence = shownSentence(scene)!;
-  return `<p class="p-sheet-verdict ${lookOfSentence(sentence)}" dir="auto">${htmlText(sentence.text)}</p>`;
+  return sheetHtml(open.messages(diagramName(open.view)), reference + notesHtml(open, notes));
 }
 
 /** A handout has no controls, so it shows the remedy beside the failure. */
 function runHtml(
   open: PrintedRun,
-  remedy: Remedy | undefined,
+  remedy: PrintedRemedy | undefined,
   closing: Html,
   placeVerdict: PlaceVerdict,
   followsPicture: boolean,
 ): Html {
   const { run } = open;
-  const verdict = open.point === undefined ? '' : placeVerdict(verdictHtml(open));
-  const overview = blockHtml('Overview', open.panels(WIDTH_PX), WIDTH_PX);
-  const messages = messagesHtml(diagramName(open.view), open);
+  const facts = open.facts();
+  const verdict = facts.verdict === undefined ? '' : placeVerdict(facts.verdict);
+  const overview = open.panels('Overview');
+  const messages = open.messages(diagramName(open.view));
   const isMain = run.panels?.isMain === true;
-  const picture = (isMain ? overview : messages) + verdict + paragraphHtml(open.lanesRemark);
+  const picture = (isMain ? overview : messages) + verdict + paragraphHtml(facts.lanesRemark);
   const secondary =
-    open.view !== 'sequence' && open.heightPx > MAX_SECONDARY_HEIGHT_PX ? screenOnly(messages) : messages;
+    open.view !== 'sequence' && facts.heightPx > MAX_SECONDARY_HEIGHT_PX ? screenOnly(messages) : messages;
   const notes = notesHtml(open, listedNotesOf(run)) + (isMain ? secondary : '');
-  const state = isMain ? '' : blockHtml('State at the end', open.figures(stepOfClosingState(open), SIDE_PX), SIDE_PX);
+  const state = isMain ? '' : open.closingState();
   const why = run.why === undefined ? '' : screenOnly(`<h3>Why, and what prevents it</h3>${run.why}`);
   const details = state + why + (isMain ? '' : overview);
   const fillsSheet = followsPicture || isWholeWidth(messages) || (isMain && open.view === 'sequence');
@@ -314,7 +306,7 @@ function runHtml(
   const names = pairNamesOf(run);
   const { heading, phrase } = names.sides[0];
   const first = `<p><b>${heading}</b></p>${picture}`;
-  const second = remedyHtml(remedy, names, open.view);
+  const second = remedyHtml(remedy, names);
   if (isMain || !fitsPair(first) || !fitsPair(second))
     return sheetHtml(first, notes + details) + sheetHtml(second, closing);
   const pair = `<div class="p-sheet p-sheet-pair"><div>${first}</div><div>${second}</div></div>`;
@@ -326,38 +318,16 @@ function isWholeWidth(picture: Html): boolean {
   return picture.includes('class="p-picture p-whole-width"');
 }
 
-function hasSystemPicture(opening: Html): boolean {
-  return opening.includes('class="p-picture p-system"');
-}
-
 function fitsPair(picture: Html): boolean {
   const [, width, height] = /viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(picture) ?? [];
   return !isWholeWidth(picture) && Number(height) <= MAX_PAIR_RATIO * Number(width);
 }
 
-function remedyHtml(
-  { title, run, outcome = '', condition = '' }: Remedy,
-  { sides }: PairNames,
-  view: Page['view'],
-): Html {
+function remedyHtml({ title, open, outcome = '', condition = '' }: PrintedRemedy, { sides }: PairNames): Html {
   const { heading, phrase } = sides[1];
-  const open = printedRun(run, view, []);
   const name = `Diagram of ${phrase}`;
-  const picture = run.panels?.isMain ? blockHtml(name, open.panels(WIDTH_PX), WIDTH_PX) : messagesHtml(name, open);
+  const picture = open.run.panels?.isMain ? open.panels(name) : open.messages(name);
   return `<p><b>${heading}</b></p>${picture}${paragraphHtml(`${title}. ${outcome} ${condition}`)}`;
-}
-
-function messagesHtml(name: string, open: PrintedRun): Html {
-  if (open.view === 'sequence') return sequenceHtml(name, open, WIDTH_PX, badgeNotes(open.numbered));
-  const cause = open.point === undefined ? undefined : causeHighlight(shownSentence(open.scene)!);
-  const content = open.draw(open.steps.length - 1, cause);
-  const diagram = `${open.heads()}<g transform="translate(0 ${HEADS_PX})">${content}</g>`;
-  const [foot, footY] = [footBlock(open.layOutFoot(open.widthPx), Infinity), open.heightPx + HEADS_PX];
-  return svgHtml(name, open.widthPx, footY + foot.heightPx, diagram + foot.draw(footY));
-}
-
-function blockHtml(name: string, block: FigureBlock | undefined, widthPx: number): Html {
-  return block === undefined || block.heightPx === 0 ? '' : svgHtml(name, widthPx, block.heightPx, block.draw(0));
 }
 
 function timelineHtml({ isTree, sequence, widthPx, heightPx, steps }: TimelineSteps): Html {
@@ -365,8 +335,4 @@ function timelineHtml({ isTree, sequence, widthPx, heightPx, steps }: TimelineSt
     ? svgHtml('Sequence diagram', widthPx, heightPx, sequence.rows + sequence.heads)
     : svgHtml(isTree ? 'Span tree' : 'Timeline', widthPx, heightPx, `<g class="timeline">${steps[0]!.svg}</g>`);
   return paragraphHtml(steps[0]!.caption) + picture;
-}
-
-function svgHtml(name: string, widthPx: number, heightPx: number, content: Html): Html {
-  return `<svg class="p-picture" role="img" aria-label="${name}" viewBox="0 0 ${px(widthPx)} ${px(heightPx)}">${content}</svg>`;
 }

@@ -1,5 +1,6 @@
 /** Small pieces of markup. Their arguments are plain text. */
 import { inlineSpans } from '../../base/markdown/inline-markup';
+import { px } from '../../formats/svg/xml';
 import { htmlText } from '../../notes/markdown/html-text';
 import type { Html } from '../deck';
 
@@ -29,12 +30,20 @@ export function reportHtml(lines: readonly string[]): Html {
     .join('');
 }
 
+/** `name` must need no escaping. */
+export function svgHtml(name: string, widthPx: number, heightPx: number, content: Html): Html {
+  return `<svg class="p-picture" role="img" aria-label="${name}" viewBox="0 0 ${px(widthPx)} ${px(heightPx)}">${content}</svg>`;
+}
+
 /** A global of every runtime, which the types of the core do not declare. */
 declare function btoa(binary: string): string;
 
-export function base64Of(bytes: Uint8Array): string {
+/** Encodes the concatenation of the chunks. */
+export function base64Of(...chunks: readonly Uint8Array[]): string {
   let binary = '';
-  for (let at = 0; at < bytes.length; at += BYTES_PER_CALL)
-    binary += String.fromCharCode(...bytes.subarray(at, at + BYTES_PER_CALL));
+  // A spread would iterate over the bytes, which is several times as slow.
+  for (const bytes of chunks)
+    for (let at = 0; at < bytes.length; at += BYTES_PER_CALL)
+      binary += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + BYTES_PER_CALL)) as string;
   return btoa(binary);
 }

@@ -9,7 +9,7 @@ import { drawPanels } from '../../formats/svg/panels';
 import type { StepHighlight } from '../../trace/highlight';
 import type { Html, Question, Run } from '../deck';
 import { fitRun, zoomedToFit } from '../run/fit-run';
-import type { Size } from '../run/fit-run';
+import type { ScaledRun, Size } from '../run/fit-run';
 import { openRun } from '../run/open-run';
 import type { OpenRun } from '../run/open-run';
 
@@ -33,8 +33,17 @@ const FUTURE_PX = 64;
 const MIN_PANEL_SCALE = 1;
 
 export function questionPicture(run: Run, moment: Moment, size: Size, maxScale: number): QuestionPicture {
-  const draw = run.panels?.isMain === true ? mainPicture : spaceTimePicture;
-  return draw(run, moment, size, maxScale);
+  return questionPictures(run, size, maxScale)(moment);
+}
+
+/** The pictures share one layout, which the first of them computes. */
+export function questionPictures(run: Run, size: Size, maxScale: number): (moment: Moment) => QuestionPicture {
+  if (run.panels?.isMain === true) {
+    let open: OpenRun | undefined;
+    return (moment) => mainPicture((open ??= openRun(run, size.widthPx)), moment, size, maxScale);
+  }
+  let fitted: ScaledRun | undefined;
+  return (moment) => spaceTimePicture((fitted ??= fitRun(run, size, maxScale)), moment, size);
 }
 
 /** The moment of a rule card: the whole story, with the cause of its result highlighted. */
@@ -51,8 +60,8 @@ export function highlightOf({ highlight, lastShown }: Moment): StepHighlight {
   return { events: [], ...highlight, current: lastShown };
 }
 
-function spaceTimePicture(run: Run, moment: Moment, size: Size, maxScale: number): QuestionPicture {
-  const open = fitRun(run, size, maxScale);
+function spaceTimePicture(open: ScaledRun, moment: Moment, size: Size): QuestionPicture {
+  const { run } = open;
   const last = lastEventOf(open, moment);
   const heightPx = Math.min(open.heightPx, open.steps[open.stepOf(moment.lastShown)]!.futureY + FUTURE_PX);
   const pastSteps = open.steps.filter(({ events }) => events.every((event) => event <= last && event < resultOf(run)));
@@ -74,9 +83,8 @@ function resultOf({ decisive }: Run): number {
   return decisive?.event ?? Infinity;
 }
 
-function mainPicture(run: Run, moment: Moment, size: Size, maxScale: number): QuestionPicture {
-  const open = openRun(run, size.widthPx);
-  const { scene, trace } = open;
+function mainPicture(open: OpenRun, moment: Moment, size: Size, maxScale: number): QuestionPicture {
+  const { run, scene, trace } = open;
   const layout = fitPanels({ scene, ruler: FIGURE_RULER }, run.panels!, size, maxScale, MIN_PANEL_SCALE);
   const now = { last: lastEventOf(open, moment), us: trace.t[moment.lastShown]! };
   const shown = layout.panels.filter((panel) => panel.until?.(now) !== undefined);

@@ -1,8 +1,6 @@
 /** Questions on paper: the cards on their own sheets, and the answers on another. */
-import { px } from '../../formats/svg/xml';
 import { htmlText } from '../../notes/markdown/html-text';
-import type { Html, Question, Run } from '../deck';
-import { questionPicture } from './question-picture';
+import type { Html, Question } from '../deck';
 
 export interface PrintedAnswer {
   readonly answer: Html;
@@ -12,17 +10,12 @@ export interface PrintedAnswer {
 
 export interface PrintedCard extends PrintedAnswer {
   readonly introduction: Html;
-  readonly run: Run;
   readonly question: Question;
+  readonly pictureOf: (question: Question) => Html;
 }
 
 /** A CSS counter supplies the number, because it depends on the switches for added diagrams. */
 export const QUESTION_NUMBER = '<span class="p-answer-number"></span>';
-
-/** Two cards of this size fit one sheet. */
-const PICTURE = { widthPx: 540, heightPx: 460 };
-/** A card shows only the end of a longer run, which would be illegible on one sheet. */
-const MAX_PICTURE_PX = 1200;
 
 export function* questionSheets(title: string, cards: readonly PrintedCard[]): Generator<void, Html> {
   if (cards.length === 0) return '';
@@ -47,20 +40,8 @@ export function answerHtml({ choices }: Question): Html {
   return choices.map(({ html, right, reason }) => (right ? `<p><b>${html}</b></p>${reason}` : '')).join('');
 }
 
-function cardHtml({ introduction, run, question, attribute = '' }: PrintedCard): Html {
+function cardHtml({ introduction, question, pictureOf, attribute = '' }: PrintedCard): Html {
   const text = (question.setup ?? '') + questionHtml(question);
-  const columns = `<div class="p-sheet"><div>${pictureHtml(run, question)}</div><div>${text}</div></div>`;
+  const columns = `<div class="p-sheet"><div>${pictureOf(question)}</div><div>${text}</div></div>`;
   return `<article${attribute}><p><b>Question ${QUESTION_NUMBER}.</b> ${introduction}</p>${columns}</article>`;
-}
-
-function pictureHtml(run: Run, question: Question): Html {
-  // A card has no remarks, so it has no letters either.
-  const unlettered = { ...run, notes: run.notes.map((note) => ({ ...note, letter: undefined })) };
-  const { widthPx, heightPx, headsPx, heads, body } = questionPicture(unlettered, question, PICTURE, 1);
-  const shownPx = Math.min(heightPx, MAX_PICTURE_PX);
-  const [width, height] = [px(widthPx), px(shownPx)];
-  const rows = `<svg y="${headsPx}" width="${width}" height="${height}" viewBox="0 ${px(heightPx - shownPx)} ${width} ${height}">${body}</svg>`;
-  const viewBox = `0 0 ${px(Math.max(widthPx, PICTURE.widthPx))} ${px(headsPx + shownPx)}`;
-  const omission = shownPx < heightPx ? '<p><small>The start of the run is not shown.</small></p>' : '';
-  return `<svg class="p-picture" role="img" aria-label="Diagram of the question" viewBox="${viewBox}">${heads}${rows}</svg>${omission}`;
 }

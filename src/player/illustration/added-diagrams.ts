@@ -61,9 +61,8 @@ export function* addedDiagrams(
     subjects.push(...new Set(shownPassages(file, document.passages()).flatMap(subjectsOf)));
     yield;
   }
-  const lessons = [...CONTENTS.keys()].flatMap((chapter) => pathOf(gallery, chapter));
   const chosen: { scenario: GalleryScenario; best: Candidate; note: Html }[] = [];
-  for (const scenario of new Set([...lessons, ...publishedLessons(gallery), ...subjects])) {
+  for (const scenario of new Set([...bundledLessons(gallery), ...subjects])) {
     if (inserted.has(scenario)) continue;
     const candidates = [...documents].flatMap(([file, document]) =>
       shownPassages(file, document.passages(scenario)).map((passage) => ({ ...passage, file })),
@@ -92,10 +91,11 @@ function shownPassages({ includesLine }: StudyFile, passages: readonly StudyPass
   return passages.filter(({ block }) => includesLine?.(block.line) !== false && !SUMMARY_HEADINGS.has(block.heading));
 }
 
-/** A lesson that has left its path still illustrates the passage that describes it. */
-function publishedLessons({ scenarios }: Gallery): GalleryScenario[] {
+/** Includes each lesson that has left its path, because it still illustrates the passage that describes it. */
+export function bundledLessons(gallery: Gallery): GalleryScenario[] {
   const ids = new Set(Object.values(publishedPages).flat().map(currentIdOf));
-  return scenarios.filter(({ id }) => ids.has(id));
+  const onPaths = [...CONTENTS.keys()].flatMap((chapter) => pathOf(gallery, chapter));
+  return [...new Set([...onPaths, ...gallery.scenarios.filter(({ id }) => ids.has(id))])];
 }
 
 /** Returns the first scenario of each prominent name. Of names that share a word, only the best counts. */

@@ -13,7 +13,7 @@ import type { Lesson } from '../../trace/lesson';
 import { kindOfFlags } from '../../trace/sentence';
 import { setOriginFacts } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
-import type { Question, Run } from '../deck';
+import type { Note, Question, Run } from '../deck';
 import { withAuthoredSteps } from './authored-steps';
 import { lettersOfNotes } from '../../formats/svg/letters';
 
@@ -47,8 +47,7 @@ interface Stepping {
 const traces = new WeakMap<Run, Trace>();
 
 export function openRun(run: Run, widthPx: number, layout: StepsLayout = {}): OpenRun {
-  const trace = traces.get(run) ?? traceOf(run);
-  traces.set(run, trace);
+  const trace = parsedTraceOf(run);
   const { authored } = run;
   const rows = layOutSteps(trace, { ...partOf(run), letters: lettersOfNotes(run.notes), ...layout }, widthPx);
   const picture = authored === undefined ? rows : withAuthoredSteps(rows, authored);
@@ -106,6 +105,18 @@ export function partOf({
   hiddenLanes = [],
 }: Run): Pick<Run, 'events' | 'folds'> & StepsLayout {
   return { events, folds, hiddenLanes, laneOwners: everything === true ? [] : undefined };
+}
+
+/** The copy shares the parsed trace. */
+export function withNotes(run: Run, notes: readonly Note[]): Run {
+  const copy = { ...run, notes };
+  traces.set(copy, parsedTraceOf(run));
+  return copy;
+}
+
+function parsedTraceOf(run: Run): Trace {
+  if (!traces.has(run)) traces.set(run, traceOf(run));
+  return traces.get(run)!;
 }
 
 function traceOf({ jsonl, authored, decisive, recoveries, panels, order }: Run): Trace {

@@ -1,29 +1,24 @@
 /** Finds and embeds the run that a page shows beside its failure. */
 import { deepEqual } from '../../base/plain';
 import type { Plain } from '../../base/plain';
-import { MODELS } from '../../models/registry';
 import { isOnPath, pathOf } from '../../notes/course/paths';
 import type { Gallery, GalleryScenario } from '../../notes/course/gallery';
 import type { DesignChange } from '../../rpc/why';
 import type { Draft } from '../../scenario/edit/draft';
-import { whatIfText } from '../../scenario/edit/what-if';
 import type { Scenario } from '../../scenario/scenario';
 import { titleOf } from '../../trace/trace';
-import { gestureOf } from '../../why/gesture';
-import { hasParams } from '../../why/parameters';
-import type { WhyReport } from '../../why/report';
 import { stepsOf } from '../../why/steps';
-import type { Remedy, Run } from '../deck';
+import type { Remedy } from '../deck';
+import type { ResultCache } from '../results/result-cache';
+import { changedRemedy } from './scenario-experiments';
+import type { WhyResult } from './scenario-experiments';
 import { PageError, embedRun } from './embed-run';
 import type { Environment } from '../environment';
-import { runWhatIf } from './what-if';
 import { sharedSimulation } from '../../trace/shared-trace';
 
-const MAX_PAIRED_EVENTS = 600;
-
 /** Returns the changes that prevent the failure of a run. A run without a failure has none. */
-export function remediesOf(report: WhyReport): readonly DesignChange[] {
-  return report.violation ? report.remedies.changes : report.safeguards.filter(({ isRemedy }) => isRemedy);
+export function remediesOf({ lines, changes }: WhyResult): readonly DesignChange[] {
+  return lines ? changes : changes.filter(({ isRemedy }) => isRemedy);
 }
 
 /** Resolves to undefined if no remedy can be run. `bundled` is the failure, if it is a bundled scenario. */
@@ -32,22 +27,10 @@ export async function remedyOf(
   changes: readonly DesignChange[],
   bundled: GalleryScenario | undefined,
   environment: Environment,
+  experiments: ResultCache,
 ): Promise<Remedy | undefined> {
   const written = bundled && (await bundledRemedy(bundled, draft, changes, environment));
-  return written ?? environment.complete(changedRemedy(draft, changes));
-}
-
-/** Returns the run of the first change that has parameters. The code of a user's protocol cannot run here. */
-function* changedRemedy(draft: Draft, changes: readonly DesignChange[]): Generator<void, Remedy | undefined> {
-  if (!MODELS.includes(draft.scenario.world.model)) return undefined;
-  for (const { params, lead, condition } of changes.filter(hasParams)) {
-    yield;
-    const response = runWhatIf({ scenario: whatIfText(draft, 'Remedy'), gesture: gestureOf({ params }) });
-    if ('refusal' in response || !isShort(response.run)) continue;
-    const { whatIf, ...run } = response.run;
-    return { title: lead.replace(/\.$/, ''), run, outcome: whatIf!.verdict!.text, condition };
-  }
-  return undefined;
+  return written ?? environment.complete(changedRemedy(draft, changes, experiments));
 }
 
 /** A bundled remedy has a written sentence and a short story, so it has priority over a changed run. */
@@ -91,9 +74,4 @@ function nextWithSameModel({ id, chapter, model }: GalleryScenario, gallery: Gal
   const path = pathOf(gallery, chapter);
   const at = path.findIndex((each) => each.id === id);
   return at >= 0 && path[at + 1]?.model === model ? path[at + 1] : undefined;
-}
-
-/** Two long stories cannot be compared at a glance. */
-export function isShort({ events }: Run): boolean {
-  return events.length <= MAX_PAIRED_EVENTS;
 }

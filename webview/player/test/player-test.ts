@@ -4,6 +4,8 @@ import { runToEnd } from '../../../src/base/job';
 import { chooseRound, nextCardKind } from '../../../src/base/test-round';
 import type { TestCard } from '../../../src/player/deck';
 import { markupHtml } from '../../../src/player/html/html';
+import { printedQuestionPictures } from '../../../src/player/html/printed-question';
+import { NO_CACHE } from '../../../src/player/results/result-cache';
 import { answerHtml, answerSheet, questionSheets } from '../../../src/player/html/question-sheets';
 import { followFragment } from '../address';
 import type { PlayerProgress } from '../chapter/progress';
@@ -58,8 +60,8 @@ export function connectTest(root: HTMLElement, player: Player, progress: PlayerP
 function printRound(title: string, round: readonly TestCard[]): void {
   const cards = round.map(({ lesson, run, question }) => ({
     introduction: markupHtml(lesson.introduction),
-    run,
     question,
+    pictureOf: printedQuestionPictures({ ...run, notes: [] }, NO_CACHE),
     answer: answerHtml(question),
   }));
   const sheets = runToEnd(questionSheets(title, cards)) + answerSheet(cards);
