@@ -46,7 +46,7 @@ const allowed = [
   /^dist\/lessons\/[\w-]+\.json$/,
   /^dist\/codicon[\w-]*\.ttf$/,
   /^media\/scenarios\/[\w-]+\/[\w-]+\.scenario\.yaml$/,
-  /^media\/traces\/[\w-]+\/([\w-]+\.log|README\.md)$/,
+  /^media\/traces\/[\w-]+\/([\w-]+\.(log|otlp\.jsonl)|README\.md)$/,
   /^media\/notes\/[\w-]+\/[\w-]+\.md$/,
   /^docs\/[\w-]+\.md$/,
   /^media\/notes\/glossary\.md$/,
