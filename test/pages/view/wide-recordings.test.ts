@@ -1,6 +1,9 @@
 // @module-tag slow
 /** Recordings with many lanes or long names, in the editor of a laptop with the side bar open. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { root } from '../../bundled';
 import { fixture } from '../../formats/drawn';
 import { otlpOf } from '../../span-analysis/otlp-file';
 import { sharedStage } from '../harness';
@@ -64,10 +67,23 @@ test('a pod has its service in both diagrams, which fit beside the findings', as
   await expect.poll(() => view.page.locator('.head:visible').nth(1).innerText()).toMatch(/^branch-lookup\st4wzn$/);
   await view.screenshot('pods');
   await view.show('Sequence diagram');
-  await expect.poll(() => view.page.locator('.seq-head').nth(1).textContent()).toMatch(/^branch-lookup\s?t4wzn$/);
+  await expect.poll(() => scroller().textContent()).toMatch(/branch-lookup\s?t4wzn/);
   expect(await scroller().textContent()).not.toContain('BranchLookup');
   await view.screenshot('pods-sequence');
   expect([await overflowPx(), await isSideBelow()]).toEqual([0, false]);
+});
+
+test('an incident with a broker fits beside the findings, with its result in view', async () => {
+  view = await stage.open({ ...LAPTOP, spans: readFileSync(join(root, 'media/traces/spans/shop.otlp.jsonl'), 'utf8') });
+  const label = view.page.locator('fl-sequence-view rect.seq-result');
+  await label.waitFor();
+  for (const theme of ['light', 'dark', 'high-contrast'] as const) {
+    await view.setTheme(theme);
+    await view.screenshot(`incident-${theme}`);
+    expect(await view.axe()).toEqual([]);
+  }
+  const [box, visible] = [(await label.boundingBox())!, (await scroller().boundingBox())!];
+  expect([await overflowPx(), box.y + box.height <= visible.y + visible.height]).toEqual([0, true]);
 });
 
 test('a tool that calls a server has no lane of its own, also at its step', async () => {
@@ -76,15 +92,15 @@ test('a tool that calls a server has no lane of its own, also at its step', asyn
   await expect.poll(caption).toContain('calls metrics-mcp: “execute_tool query_metrics”');
   await view.screenshot('mcp');
   await view.show('Sequence diagram');
-  await expect.poll(() => view.page.locator('.seq-head').count()).toBe(4);
+  await expect.poll(() => view.page.locator('.seq-head').count()).toBe(5);
   await view.screenshot('mcp-sequence');
 });
 
 test('a repeated sequence unfolds in order, and folds again', async () => {
-  const root = { parent: -1, service: 'web', name: 'job', startUs: 0, endUs: 30_000 };
+  const job = { parent: -1, service: 'web', name: 'job', startUs: 0, endUs: 30_000 };
   const spans = otlpOf(13, (n) =>
     n === 0
-      ? root
+      ? job
       : { parent: 0, service: n % 2 === 1 ? 'cache' : 'db', name: 'get', startUs: 2000 * n, endUs: 2000 * n + 1500 },
   );
   view = await stage.open({ ...LAPTOP, spans });

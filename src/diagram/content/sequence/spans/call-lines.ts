@@ -136,7 +136,8 @@ function requestLine(
   const { firstEvent, lastEvent } = explanation.spans;
   const { handler, kind, request, span } = call;
   const [from, to] = parties.endsOf(call);
-  const end = request < 0 ? -1 : scene.columns.partner[request]!;
+  // Without a known sender, the request is its own arrival.
+  const end = request < 0 || scene.columns.kind[request] === KIND.deliver ? request : scene.columns.partner[request]!;
   // The send of a publish can be that of its first delivery, which has its own row.
   const delivery = kind === 'publish' && explanation.spanOfEvent[end] !== span ? -1 : end;
   const isHandled = kind !== 'publish' && handler >= 0;
@@ -188,7 +189,7 @@ function requestLine(
     span,
     bars,
     rank: rankOf(start),
-    us: timeOf(start),
+    us: timeOf(start) ?? timeOf(arrival),
     arrival: arrives ? rankOf(arrival) : undefined,
     arrivalUs: timeOf(arrival),
   };
