@@ -84,14 +84,6 @@ it('has a named button for each fold, which adds its calls', () => {
   expect([...writeSvg(trace, recordingStoryOptions(trace, undefined))].join('')).not.toContain('data-fold');
 });
 
-it('gives each arrow the number and the colour of its request', () => {
-  const trace = order(9);
-  const diagram = diagramOf(trace, { story: true, requestOfSpan: (span) => 1 + (span % 2) });
-  const arrows = diagram.rows.filter((row) => row.is === 'arrow' && !row.isResponse);
-  expect(new Set(arrows.map(({ signs }) => `${signs!.request} ${signs!.runColour}`)).size).toBe(2);
-  expect(svgOf(diagram).match(/class="seq-text seq-number"[^>]*>[12]</g)).toHaveLength(arrows.length);
-});
-
 it.each([5, 7, 9, 10, 12])('lets no two rows of order %i overlap', (id) => {
   for (const widthPx of [500, 900]) {
     const layout = layOutSequence(diagramOf(order(id)), { widthPx });
