@@ -119,7 +119,7 @@ test('a timeout and the late end of its server span have separate marks and step
     localEndpoint: { serviceName: service },
   }));
   view = await stage.open({ spans: JSON.stringify(spans), first: true, width: 924, height: 596 });
-  await view.show('Story');
+  await view.show('Diagram');
   await expect.poll(() => markedSteps(5)).toEqual([3, 4]);
   for (const key of ['Home', 'n', 'n']) await view.press(key);
   await expect.poll(counter).toBe('Step 4 of 5');

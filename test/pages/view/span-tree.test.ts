@@ -173,8 +173,9 @@ test.each([
   await page.evaluate(() => window.whenIdle());
   expect(await hasOwnColour('.span-error .codicon')).toBe(isRed);
   await press('i');
-  await page.locator('fl-sequence-view text', { hasText: '✕ failed' }).first().waitFor();
-  expect((await page.locator('fl-sequence-view .seq-failed').count()) > 0).toBe(isRed);
+  await page.locator('fl-sequence-view .seq-ring').waitFor();
+  // A timeout has its own colour in the sequence diagram, so the ring shows whether the retry did harm.
+  expect((await page.locator('fl-sequence-view .seq-ring.failure').count()) > 0).toBe(isRed);
 });
 
 test('a search selects a callee without a client span, and does not mark its caller', async () => {

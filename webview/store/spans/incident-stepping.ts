@@ -2,6 +2,7 @@
 import { groupedCountText } from '../../../src/base/wording/count';
 import type { Incident } from '../../../src/trace/incident/incident';
 import { captionAtEvent } from '../../../src/trace/incident/steps';
+import { isInFocus } from '../../../src/trace/span-report/focus';
 import { findingSelection } from '../../../src/trace/span-report/selection';
 import type { CurrentStep } from '../steps/current-step';
 import type { RecordingSteps } from '../steps/recording-steps';
@@ -65,8 +66,10 @@ export function incidentStepping(
   function goTo(index: number): void {
     const step = steps[Math.max(0, Math.min(steps.length - 1, index))];
     if (step === undefined) return;
+    // The caller of a focused span is outside the focus, and selecting it would remove that focus.
+    const span = isInFocus(explanation, step.span) ? step.span : explanation.root;
     const isResult = finding !== undefined && step.events[0] === result?.event;
-    const selection = isResult ? findingSelection(explanation, finding) : { spans: [step.span] };
+    const selection = isResult ? findingSelection(explanation, finding) : { spans: [span] };
     selectSpans(state, current, { ...selection, isStep: true }, step.events[0]);
   }
 
