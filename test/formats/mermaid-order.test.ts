@@ -180,7 +180,7 @@ describe('the lines', () => {
 
   test('say why a response stands below the rejection of a later request', () =>
     expect(storyText('paxos-duel-backoff')).toMatch(
-      /rejects: 2 #60; 3\n[^]*Promise 3: no value \(waited 30 ms for the disk\)/,
+      /rejects: 2 < 3\n[^]*Promise 3: no value \(waited 30 ms for the disk\)/,
     ));
 
   test('have the background of an outage only in an export', () => {

@@ -301,5 +301,5 @@ test('a drag in the sequence diagram moves an operation, and opens no menu', asy
   const banner = like(new RegExp(`^ben’s read at ${ms} ms`));
   await act(page, () => page.mouse.up(), { banner, verdict: SHOWN, menu: [] });
   // ben now reads after anna's commit.
-  await expect.poll(() => page.locator('fl-sequence-view').getByText('ben = at home').count()).toBe(0);
+  await expect.poll(() => page.locator('fl-sequence-view').getByText('update ben').count()).toBe(0);
 });

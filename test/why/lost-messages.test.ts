@@ -99,7 +99,7 @@ test('in Write skew, a lost query arrives later, and the next statement waits fo
     ['Update', 2],
     ['Commit', undefined],
   ]);
-  expect(eventCaption(trace, sends[1]!)).toBe('anna sends “set anna = at home” to db again');
+  expect(eventCaption(trace, sends[1]!)).toBe('anna sends “update anna” to db again');
   const menu = changeMenuOf(changeSetupOf(trial.draft.scenario.world), trace, { message: sends[1]! });
   expect(menu.entries.map(({ label }) => label)).toEqual(['Deliver the first attempt']);
   const inPlayer = runWhatIf({ scenario: whatIfText(original.draft, 'What-if'), writtenKind: 'failure', gesture });

@@ -27,6 +27,8 @@ verdict:
       - { kind: deliver, type: Done, node: ben }
 controls:
   - { label: Serializable isolation, set: params.level, from: snapshot, to: ssi }
+labels:
+  - { sends: Update, where: { to: at home }, say: "update {where}" }
 notes:
   - at: { kind: return, node: ben, name: read }
     see: ch7/isolation#write-skew

@@ -22,6 +22,7 @@ verdict:
     events: [{ kind: deliver, type: Do, to: flight, nth: 1 }, { kind: deliver, type: Refused, from: flight }]
 lanes: [card, alice, bob, trip, flight]
 labels:
+  - { sends: Book, say: book }
   - { sends: Compensate, say: compensate }
   - { sends: Compensated, say: done }
   - { sends: Cancelled, say: not booked, caption: "tells {$receivers} that the trip is not booked" }

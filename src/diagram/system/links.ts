@@ -74,14 +74,13 @@ export function leadsAt(scene: Scene, node: number, event: number): boolean {
   return bandLookOf(role, bandShow(scene.info.header, role)) === 'leads';
 }
 
-/** A response that skips a router adds no link if its sender has peers, because it would reveal the router's choice. */
 function addMessages(cast: Cast, graph: Graph): void {
   const { trace, story, cards, cardOf, isCut } = cast;
   const requesters = new Set<number>();
   const addSend = (send: number): void => {
     const [from, to] = [cardOf(trace.node[send]!), cardOf(receiverOf(cast, send))];
     if (from < 0 || to < 0) return;
-    if (requesters.has(to) && !cards[from]!.isClient && graph.peersOf(from).length > 1) return;
+    if (requesters.has(to) && !cards[from]!.isClient) return addResponse(graph, from, to);
     if (cards[from]!.isClient) requesters.add(from);
     const present = presentCards(cast, graph, to, send);
     // A client that is cut off from the present leader would seem to reach no node.
@@ -97,6 +96,16 @@ function addMessages(cast: Cast, graph: Graph): void {
     if (trace.kind[i] !== KIND.send) continue;
     if (unlinked.has(cardOf(trace.node[i]!)) || unlinked.has(cardOf(receiverOf(cast, i)))) addSend(i);
   }
+}
+
+/**
+ * A response that skips a router links its sender to all such clients, or a missing link would reveal who gets none.
+ * If the sender has peers, it adds no link, because that would reveal the router's choice.
+ */
+function addResponse(graph: Graph, server: number, client: number): void {
+  const isDirect = graph.ends().some(([from, to]) => from === client && to === server);
+  if (isDirect || graph.peersOf(server).length > 1) return;
+  for (const peer of graph.peersOf(client)) graph.add(server, peer);
 }
 
 /** The links of a future leader would reveal the winner. They go to the present leader, or else to all candidates. */
