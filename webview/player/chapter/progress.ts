@@ -73,7 +73,9 @@ export function restoreProgress(player: Player): PlayerProgress {
       const steps = visit(page, step + 1);
       if (!player.isAtEnding) return;
       const hasAnswer = page.run!.questions.some((question) => player.choiceOf(question) !== NO_CHOICE);
-      const hasSeenStops = player.stops?.every((stop) => steps.has(stop + 1)) === true;
+      // A link can open a lesson in its middle, but a later jump skips texts.
+      const start = Math.min(...steps) - 1;
+      const hasSeenStops = player.stops?.every((stop) => stop < start || steps.has(stop + 1)) === true;
       const hasRead = player.hasArrivedByNext
         ? hasSeenStops || hasAnswer
         : hasSteppedThrough(steps, player.count, hasAnswer);
