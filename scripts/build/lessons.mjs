@@ -15,10 +15,10 @@ const FOLDER = join(root, 'dist', 'lessons');
 const GALLERY = 'dist/gallery.json';
 
 const COMPILER = "export { computeLessonResults, prebuiltLessons } from './src/player/prebuilt-lessons';";
-/** Every computation that is passed to a cache of a kind must be in these modules or in their imports. */
+/** Every computation that is passed to a cache of a kind must be in this module or in its imports. */
 const CODE_OF_KIND = {
   pictures: "export * from './src/player/html/printed-run';",
-  experiments: "export * from './src/player/run/scenario-experiments'; export * from './src/why/steps';",
+  experiments: "export * from './src/player/run/scenario-experiments';",
 };
 
 /** Each build calls this first, because its code may compute other results. */

@@ -87,7 +87,7 @@ export function stepReportLines(
   ];
 }
 
-export function stepLine({ steps }: SteppedRun, step: number): string {
+export function stepLine({ steps }: Pick<SteppedRun, 'steps'>, step: number): string {
   const number = String(step).padStart(String(steps.count).length);
   return `${number}. ${formatTime(steps.timeOf(step))}: ${steps.captionOf(step)}`;
 }

@@ -28,8 +28,11 @@ export interface Steps {
 }
 
 /** `noted` lists the events with a pinned note, which the story always includes. */
-export function stepsOf(trace: Trace, noted: readonly number[] = []): Steps {
-  const story = storyEvents(trace, noted);
+export function stepsOf(
+  trace: Trace,
+  noted: readonly number[] = [],
+  story: readonly number[] = storyEvents(trace, noted),
+): Steps {
   const folds = createFolds();
   if (isStoryFolded(story.length, trace.header)) while (!folds.update(trace, true));
   const visible = story.filter((event, k) => folds.of(event) < 0 || folds.of(event) !== folds.of(story[k - 1] ?? -1));

@@ -5,11 +5,28 @@ import { expect, test } from 'vitest';
 import { shortNameOf } from '../../src/notes/course/contents';
 import { passageOf } from '../../src/notes/search/passages';
 import { createScenarioSearch } from '../../src/notes/search/scenarios';
+import { createSearch } from '../../src/notes/search/search-index';
 import { bundledGallery, root } from '../bundled';
 
 const gallery = bundledGallery();
 const search = createScenarioSearch(gallery);
 const idsFor = (query: string): string[] => search(query).map(({ id }) => id);
+
+test.each(['quorum', 'splt brain', 'lost upd', 'why does a read return a stale value'])(
+  'the first query, “%s”, has the hits of the whole index',
+  (query) => {
+    const entries = gallery.scenarios.map(({ id, title, topics, about }) => ({
+      item: id,
+      title,
+      names: topics.map((name) => ({ name, weight: 1 })),
+      text: about,
+    }));
+    const fresh = createSearch(entries);
+    const first = fresh(query);
+    expect(first.length).toBeGreaterThan(1);
+    expect(fresh(query)).toEqual(first);
+  },
+);
 
 test('the name of a lesson finds that lesson first', { tags: 'slow' }, () => {
   const lessons = gallery.scenarios.flatMap(({ id }) => (shortNameOf(id) === undefined ? [] : id));

@@ -7,7 +7,9 @@ import { stepLine, stepReport, stepReportLines } from '../../why/step-report';
 import { runToEnd } from '../../base/job';
 import { bookFigureLine } from '../../notes/book/figure-line';
 import { originalsOf } from '../../notes/course/namesake';
-import { pinNotes } from '../../notes/user/pins';
+import { eventOfNote } from '../../notes/user/span-location';
+import type { PinnedNote } from '../../rpc/messages';
+import { notesOfRun } from '../../scenario/narration';
 import { sectionOfStep } from '../../rpc/note-section';
 import type { DesignChange, Suspect } from '../../rpc/why';
 import { runUnjudged } from '../../scenario/run/run';
@@ -49,7 +51,7 @@ const REMEDY_SECONDS = 60;
 /** A longer diagnosis is not printed early, because paging could truncate it. */
 const MAX_EARLY_BYTES = 6_000;
 
-interface Explained extends SteppedRun {
+interface Explained extends Omit<SteppedRun, 'notes'> {
   readonly scenario: Scenario;
   readonly source: NamedScenario;
 }
@@ -57,14 +59,13 @@ interface Explained extends SteppedRun {
 export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
   const source = readScenario(args.files[0]!, args, io);
   if (source === undefined) return EXIT.wrongInput;
-  const { scenario, overrides } = source;
+  const { scenario } = source;
   const { trace, end } = runUnjudged(scenario);
   if (end.error !== undefined) printDiagnostic(io, codeProblemText(source, 'error', end.error));
   else reportProblems(io, source.displayPath, unmatchedProblems(source.text, scenario, trace));
-  const notes = pinNotes(scenario, trace).notes;
   const steps = stepsOf(
     trace,
-    notes.map(({ event }) => event),
+    notesOfRun(scenario, trace).map((note) => eventOfNote(note, trace)),
   );
   const requested = args.value('step');
   const step = requested === undefined ? undefined : /^\d+$/.test(requested) ? Number(requested) : 0;
@@ -72,8 +73,7 @@ export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
     const range = steps.count === 0 ? 'this run has no steps' : `the steps are 1 to ${steps.count}`;
     return inputError(io, `--step cannot be "${requested}"; ${range}`);
   }
-  // The notes were written for the file's own run.
-  const run = { source, scenario, trace, steps, notes: overrides.length === 0 ? notes : [] };
+  const run = { source, scenario, trace, steps };
   const stopped = end.reason === 'error' || end.reason === 'limit' ? end.text : undefined;
   const first = stopped === undefined ? [] : [`The run ended early: ${stopped}`, ''];
   let printedLength = 0;
@@ -86,9 +86,7 @@ export async function explainScenario(args: Args, io: Io): Promise<ExitStatus> {
     if (process.stderr.isTTY) printDiagnostic(io, `Searching for remedies, for up to ${REMEDY_SECONDS} s…`);
   };
   const { json, lines } =
-    step === undefined
-      ? await explainRun(run, end.error !== undefined, printEarly)
-      : explainStep(run, step, source.path);
+    step === undefined ? await explainRun(run, end.error !== undefined, printEarly) : await explainStep(run, step);
   if (args.has('json')) await io.out(`${JSON.stringify({ ...json(), stopped }, undefined, 2)}\n`);
   else await io.out(pagedLines(lines(first), args).slice(printedLength));
   return end.error === undefined ? EXIT.ok : EXIT.wrongInput;
@@ -153,9 +151,13 @@ function verdictText({ source, scenario, trace }: Explained): string | undefined
   return (judged === trace ? writtenVerdict(scenario, trace) : sentenceOf(judged))?.text;
 }
 
-function explainStep(run: Explained, step: number, path: string): Output {
-  const { steps } = run;
-  const see = chapterNoteOf(run, step, path);
+async function explainStep(explained: Explained, step: number): Promise<Output> {
+  const { source, scenario, trace, steps } = explained;
+  // Only a step shows the texts of the notes, which need the parser of Markdown.
+  const pinned = (await import('../../notes/user/pins')).pinNotes(scenario, trace).notes;
+  // The notes were written for the file's own run.
+  const run = { ...explained, notes: source.overrides.length === 0 ? pinned : [] };
+  const see = chapterNoteOf(run, step, pinned);
   const report = runToEnd(stepReport(run, step));
   const { why, answer, notes, nodes } = report;
   return {
@@ -171,9 +173,12 @@ function explainStep(run: Explained, step: number, path: string): Output {
   };
 }
 
-function chapterNoteOf({ scenario, trace, steps }: Explained, step: number, path: string): string | undefined {
-  const sections = runSections(scenario, trace, originalsOf(gallery(), basename(path), scenario));
-  const notes = pinNotes(scenario, trace).notes;
+function chapterNoteOf(
+  { source, scenario, trace, steps }: Explained,
+  step: number,
+  notes: readonly PinnedNote[],
+): string | undefined {
+  const sections = runSections(scenario, trace, originalsOf(gallery(), basename(source.path), scenario));
   return sectionOfStep(notes, sections, steps.eventsOf(step));
 }
 

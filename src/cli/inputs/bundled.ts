@@ -3,6 +3,7 @@
  * to the executable.
  */
 import { join, resolve, sep } from 'node:path';
+import { memoize } from '../../base/structures/memoize';
 import type { Gallery, GalleryScenario } from '../../notes/course/gallery';
 import { joinPath } from '../files/paths';
 import { readUtf8Sync } from '../files/read-files';
@@ -21,10 +22,8 @@ export function bundledScenario(id: string): GalleryScenario | undefined {
   return gallery().scenarios.find((scenario) => scenario.id === id);
 }
 
-/** Returns the absolute path of a bundled file. */
-export function bundledPath(path: string): string {
-  return joinPath(packageRoot, path);
-}
+/** Returns the absolute path of a bundled file. An export compares each of its runs with all bundled scenarios. */
+export const bundledPath = memoize((path: string): string => joinPath(packageRoot, path));
 
 /** Returns whether a file is one of the bundled recordings, which have no private values. */
 export function isBundledSample(path: string): boolean {

@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { SCENARIO_EXTENSION, isScenarioFile, scenarioFileNames } from '../../base/files/scenario-file';
-import { FolderError, logsIn } from '../../formats/files/folder';
 import { isCodePath } from '../../scenario/parse/extend';
 import { listText } from '../../trace/labels/wording';
 import type { Args } from '../args';
@@ -31,6 +30,7 @@ export function findScenario(name: string): InputLookup {
 /** Returns whether the input is a folder with scenarios. A folder that also has logs is a recording. */
 export async function namesScenarioFolder({ files }: Args): Promise<boolean> {
   if (files.length !== 1 || !isFolder(files[0]!)) return false;
+  const { FolderError, logsIn } = await import('../../formats/files/folder');
   try {
     await logsIn(files, LOCAL_FILES);
     return false;

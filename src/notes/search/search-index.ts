@@ -5,6 +5,7 @@
  * with that topic above one that has both words. MiniSearch finds the candidates, and its BM25 score breaks ties.
  */
 import MiniSearch from 'minisearch';
+import { memoize } from '../../base/structures/memoize';
 import { Lexicon } from './query';
 import type { QueryWord } from './query';
 import { keywordsOf, stem } from './words';
@@ -59,28 +60,39 @@ export function createSearch<T>(entries: readonly SearchEntry<T>[], { isStrict =
   const names = entries.map((entry) =>
     entry.names.map(({ name, weight }) => ({ stems: lexicon.addName(name), weight })),
   );
-  const index = new MiniSearch({
-    fields: ['title', 'names', 'text'],
-    tokenize: keywordsOf,
-    processTerm: (word) => lexicon.add(word),
-    searchOptions: {
-      boost: { title: 3, names: 2 },
-      tokenize: (stems) => stems.split(' '),
-      processTerm: (term) => term,
-    },
-  });
-  index.addAll(
-    entries.map(({ title, names: own, text }, id) => ({
-      id,
-      title,
-      names: own.map(({ name }) => name).join(' '),
-      text,
-    })),
-  );
+  const documents = entries.map(({ title, names: own, text }, id) => ({
+    id,
+    title,
+    names: own.map(({ name }) => name).join(' '),
+    text,
+  }));
+  const tokenize = memoize(keywordsOf);
+  for (const { title, text } of documents)
+    for (const word of [...tokenize(title), ...tokenize(text)]) lexicon.add(word);
+  const indexOf = (isIndexed: (stem: string) => boolean): MiniSearch => {
+    const index = new MiniSearch({
+      fields: ['title', 'names', 'text'],
+      tokenize: (text) => tokenize(text),
+      processTerm: (word) => isIndexed(lexicon.add(word)) && lexicon.add(word),
+      searchOptions: {
+        boost: { title: 3, names: 2 },
+        tokenize: (stems) => stems.split(' '),
+        processTerm: (term) => term,
+      },
+    });
+    index.addAll(documents);
+    return index;
+  };
+  let wholeIndex: MiniSearch | undefined;
+  let isFirstQuery = true;
   return (query) => {
     const words = lexicon.parse(query);
+    const queried = words.flatMap(({ stems }) => stems);
+    // A command has only one query, and an index of its stems gives the same scores in much less time.
+    const index = isFirstQuery ? indexOf((each) => queried.includes(each)) : (wholeIndex ??= indexOf(() => true));
+    isFirstQuery = false;
     const hits = index
-      .search(words.flatMap(({ stems }) => stems).join(' '))
+      .search(queried.join(' '))
       .flatMap(({ id, match, terms, score: bm25 }) => {
         const byName = nameScore(words, names[id as number]!);
         if (isStrict && byName === 0 && !hasMostWords(words, match)) return [];

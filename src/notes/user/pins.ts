@@ -21,7 +21,7 @@ import { eventOfRequestLane } from './request-lanes';
 import { splitPart } from './part-heading';
 import { spanSuffix } from './span-heading';
 import { currentLaneId } from '../../trace/span-report/explained';
-import { findNoted, findSpanEvent, keyOfId } from './span-location';
+import { eventOfNote, findNoted, findSpanEvent, keyOfId } from './span-location';
 
 export interface PinWarning {
   /** Location of the note in the scenario text. */
@@ -48,7 +48,7 @@ export function pinNotes(
 /** Pins one note. `event` is -1 if the note is on the whole run or a lane, or if its rule matches nothing. */
 export function pinNote(note: NoteToPin, trace: Trace): PinnedNote {
   const { at, until, lane, see, text, author, date } = note;
-  const event = at === undefined ? -1 : findNoted(trace, at, note.atSpan);
+  const event = eventOfNote(note, trace);
   const last = event < 0 || until === undefined ? -1 : findNoted(trace, until, note.untilSpan);
   const shownLane = lane && currentLaneId(trace, lane);
   const highlight = note.highlight && findHighlight(note.highlight, trace, event, Math.max(event, last));

@@ -82,6 +82,14 @@ export function findNoted(trace: Trace, rule: EventRule, id: SpanEventId | undef
   return findByPosition(trace, (counted) => find(counted, rule));
 }
 
+/** Returns -1 if a note is on the whole run or a lane, or if its rule matches nothing. */
+export function eventOfNote(
+  { at, atSpan }: { readonly at?: EventRule | undefined; readonly atSpan?: SpanEventId | undefined },
+  trace: Trace,
+): number {
+  return at === undefined ? -1 : findNoted(trace, at, atSpan);
+}
+
 /**
  * Resolves a reference of a release up to 0.14.0, which is an index or an ordinal. `eventIn` therefore gets the events
  * that such a release built, with either choice of lanes. Returns -1 if neither has the event.

@@ -1,5 +1,4 @@
 /** Decides which files of a deck are read as Markdown. The others are runs. */
-import { detectFormat } from '../../formats/formats';
 import { repairText } from '../../notes/encoding/repair';
 import { MAX_TEXT_BYTES, TEXT_FILE, isStudyText, looksLikeLog } from '../../notes/matching/plain-text';
 import { MARKDOWN_FILE } from '../../notes/user/notes-name';
@@ -15,6 +14,7 @@ export async function isMarkdown(environment: Environment, address: string): Pro
   const text = await plainTextOf(environment, address);
   if (text === undefined || looksLikeLog(text)) return false;
   const isOnTopic = isStudyText(text, environment.nameOf(address));
+  const { detectFormat } = await import('../../formats/formats');
   // Notes can contain a sample of a format, such as a Mermaid diagram.
   if (detectFormat(text) !== undefined) return isOnTopic && HEADING.test(text);
   if (isOnTopic || HEADING.test(text) || UNSAVED_TAB.test(address)) return true;

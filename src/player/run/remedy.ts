@@ -7,10 +7,9 @@ import type { DesignChange } from '../../rpc/why';
 import type { Draft } from '../../scenario/edit/draft';
 import type { Scenario } from '../../scenario/scenario';
 import { titleOf } from '../../trace/trace';
-import { stepsOf } from '../../why/steps';
 import type { Remedy } from '../deck';
 import type { ResultCache } from '../results/result-cache';
-import { changedRemedy } from './scenario-experiments';
+import { changedRemedy, cachedStepsOf } from './scenario-experiments';
 import type { WhyResult } from './scenario-experiments';
 import { PageError, embedRun } from './embed-run';
 import type { Environment } from '../environment';
@@ -29,7 +28,7 @@ export async function remedyOf(
   environment: Environment,
   experiments: ResultCache,
 ): Promise<Remedy | undefined> {
-  const written = bundled && (await bundledRemedy(bundled, draft, changes, environment));
+  const written = bundled && (await bundledRemedy(bundled, draft, changes, environment, experiments));
   return written ?? environment.complete(changedRemedy(draft, changes, experiments));
 }
 
@@ -39,6 +38,7 @@ async function bundledRemedy(
   { scenario: failing }: Draft,
   changes: readonly DesignChange[],
   environment: Environment,
+  experiments: ResultCache,
 ): Promise<Remedy | undefined> {
   const { gallery } = environment;
   const [change] = changes;
@@ -54,7 +54,7 @@ async function bundledRemedy(
     if (isOnPath(failure.id) && !hasSameWorkloadAndFaults(failing, other)) return undefined;
     return {
       title: titleOf(trace),
-      run: embedRun(sharedSimulation(trace), stepsOf(trace, [])).run,
+      run: embedRun(sharedSimulation(trace), cachedStepsOf(draft, trace, [], experiments)).run,
       condition: change?.condition,
     };
   } catch (error) {

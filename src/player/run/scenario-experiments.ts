@@ -8,17 +8,34 @@ import { startSpread } from '../../scenario/run/spread';
 import { unmatchedProblems } from '../../scenario/run/unmatched';
 import type { Scenario } from '../../scenario/scenario';
 import type { SpreadData } from '../../trace/figures/data';
+import { storyEvents } from '../../trace/story/story';
 import type { Trace } from '../../trace/trace';
 import { gestureOf } from '../../why/gesture';
 import { hasParams } from '../../why/parameters';
 import { reportOf, whyLines } from '../../why/report';
 import type { WhyReport } from '../../why/report';
+import { stepsOf } from '../../why/steps';
 import type { Steps } from '../../why/steps';
 import type { Remedy, Run } from '../deck';
 import type { ResultCache } from '../results/result-cache';
 import { runWhatIf } from './what-if';
 
 const MAX_PAIRED_EVENTS = 600;
+
+/** `trace` is a recording or the run of `draft`, and `noted` lists its events with a note. */
+export function cachedStepsOf(
+  draft: Draft | undefined,
+  trace: Trace,
+  noted: readonly number[],
+  cache: ResultCache,
+): Steps {
+  if (draft === undefined || !hasBundledModel(draft)) return stepsOf(trace, noted);
+  return stepsOf(
+    trace,
+    noted,
+    cache.once([draft.text, draft.value, 'story', noted], () => storyEvents(trace, noted)),
+  );
+}
 
 /** What a page uses of a run's report. The report itself cannot be stored, because its parts refer to each other. */
 export interface WhyResult {
