@@ -2,6 +2,8 @@
 import { webcrypto } from 'node:crypto';
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
 import { runToEnd } from '../../base/job';
 import { NOT_UTF8, decodeFile } from '../../formats/io/normalize';
 import { MODELS } from '../../models/registry';
@@ -69,6 +71,7 @@ export function playerEnvironment(args: Args, notes: WorkspaceNotes): Environmen
     complete: async (job) => runToEnd(job),
     readBuilt: async (name) => readUtf8Sync(join(__dirname, name)),
     sha256: (bytes) => webcrypto.subtle.digest('SHA-256', new Uint8Array(bytes)),
+    gzip: promisify(gzip),
   };
   return publishedEnvironment(full, notes.publication, notes.keyOf);
 }

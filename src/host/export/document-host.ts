@@ -15,5 +15,9 @@ export function documentHost(host: Host, token: CancellationToken): DocumentHost
     readBuilt: async (name) =>
       new TextDecoder().decode(await workspace.fs.readFile(Uri.joinPath(host.extensionUri, 'dist', name))),
     sha256: (bytes) => crypto.subtle.digest('SHA-256', new Uint8Array(bytes)),
+    async gzip(text) {
+      const stream = new Response(text).body!.pipeThrough(new CompressionStream('gzip'));
+      return new Uint8Array(await new Response(stream).arrayBuffer());
+    },
   };
 }

@@ -8,7 +8,6 @@ import { NO_CACHE } from '../results/result-cache';
 import type { ResultCache } from '../results/result-cache';
 import { handoutParts } from './handout';
 import { base64Of } from './html';
-import { packedScript } from './packed-script';
 import { legendHtml } from './legend';
 import { linkWorker } from './link-worker';
 import { summaryTablesHtml } from './summary-html';
@@ -17,6 +16,8 @@ export interface DocumentHost extends Pick<Environment, 'complete'> {
   /** Returns the text of a file in `dist`. */
   readBuilt(name: string): Promise<string>;
   sha256(bytes: Uint8Array): Promise<ArrayBuffer>;
+  /** The runtime's gzip is several times as fast as one in JavaScript. It must store no modification time. */
+  gzip(text: string): Promise<Uint8Array>;
 }
 
 /** The colours follow the system or, in a webview, the theme of VS Code. Print is always light. */
@@ -30,7 +31,7 @@ export type PlayerTarget = 'file' | 'webview';
 
 export async function playerHtml(
   deck: Deck,
-  { readBuilt, sha256, complete }: DocumentHost,
+  { readBuilt, sha256, gzip, complete }: DocumentHost,
   target: PlayerTarget = 'file',
   pictures: ResultCache = NO_CACHE,
 ): Promise<string> {
@@ -60,9 +61,11 @@ export async function playerHtml(
     legend === undefined
       ? ''
       : `<section class="p-printed-legend"><h2>How to read the diagrams</h2>${legend}</section>`;
+  const packed = async (id: string, text: string): Promise<string> =>
+    `<script type="text/plain" id="${id}">${base64Of(await gzip(text))}</script>`;
   const [packedDeck, packedWorker] = await Promise.all([
-    packedScript('deck', JSON.stringify({ ...deck, legend })),
-    worker === undefined ? '' : packedScript('worker', worker),
+    packed('deck', JSON.stringify({ ...deck, legend })),
+    worker === undefined ? '' : packed('worker', worker),
   ]);
   // The player starts before the browser parses the handout and the worker.
   return `<!doctype html>

@@ -38,12 +38,10 @@ export function svgHtml(name: string, widthPx: number, heightPx: number, content
 /** A global of every runtime, which the types of the core do not declare. */
 declare function btoa(binary: string): string;
 
-/** Encodes the concatenation of the chunks. */
-export function base64Of(...chunks: readonly Uint8Array[]): string {
+export function base64Of(bytes: Uint8Array): string {
   let binary = '';
   // A spread would iterate over the bytes, which is several times as slow.
-  for (const bytes of chunks)
-    for (let at = 0; at < bytes.length; at += BYTES_PER_CALL)
-      binary += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + BYTES_PER_CALL)) as string;
+  for (let at = 0; at < bytes.length; at += BYTES_PER_CALL)
+    binary += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + BYTES_PER_CALL)) as string;
   return btoa(binary);
 }
