@@ -6,7 +6,7 @@ import { runToEnd } from '../../src/base/job';
 import { buildDeck } from '../../src/player/build-deck';
 import type { Environment } from '../../src/player/environment';
 import { handoutOf } from '../../src/player/html/handout';
-import { computeLessonResults } from '../../src/player/prebuilt-lessons';
+import { computeLessonResults, prebuiltLessons } from '../../src/player/prebuilt-lessons';
 import type { LessonResults } from '../../src/player/results/lesson-results';
 import { inView } from '../../src/player/view-choices';
 import { bundledGallery, root } from '../bundled';
@@ -42,6 +42,15 @@ async function exported(file: string, results?: LessonResults, changes: Partial<
 
 test.each([PATH, ...Object.keys(FILES)])('the export of %s is the same with the stored results', async (file) => {
   expect(await exported(file, stored)).toEqual(await exported(file));
+});
+
+test('the build covers each page of a chapter, including its former pages', { tags: 'slow' }, async () => {
+  const { deck } = await buildDeck({ chapter: 'ch6' }, memoryEnvironment(), false);
+  const pages = [...deck.pages, ...deck.formerPages!.map(({ page }) => page)].filter(({ run }) => run !== undefined);
+  expect(pages.length).toBeGreaterThan(deck.formerPages!.length);
+  expect(prebuiltLessons(bundledGallery()).map(({ id }) => id)).toEqual(
+    expect.arrayContaining(pages.map(({ id }) => id)),
+  );
 });
 
 test('the sequence view does not get the stored space-time diagram', async () => {

@@ -15,11 +15,6 @@ export interface DeckResults extends LessonResults<ResultStore> {
   load(id: string): Promise<void>;
 }
 
-/** Returns the path in `dist`. */
-export function lessonResultsFile(id: string): string {
-  return `lessons/${id}.json`;
-}
-
 export function createDeckResults(readBuilt?: (name: string) => Promise<string>): DeckResults {
   const [pictures, experiments] = [createResultStore(), createResultStore()];
   const loaded = new Set<string>();
@@ -30,7 +25,7 @@ export function createDeckResults(readBuilt?: (name: string) => Promise<string>)
       if (readBuilt === undefined || loaded.has(id)) return;
       loaded.add(id);
       try {
-        const stored = JSON.parse(await readBuilt(lessonResultsFile(id))) as LessonResults;
+        const stored = JSON.parse(await readBuilt(`lessons/${id}.json`)) as LessonResults;
         pictures.add(stored.pictures);
         experiments.add(stored.experiments);
       } catch {
