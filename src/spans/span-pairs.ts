@@ -115,7 +115,7 @@ export function* pairSpans(
   function linkConsumer(consumer: number): void {
     const known = new Set(producers.get(consumer));
     for (const { trace, id } of spans[consumer]!.links) {
-      const poll = pollOf.get(`${trace} ${id}`);
+      const poll = pollOf.size === 0 ? undefined : pollOf.get(`${trace} ${id}`);
       const producer = findSpan(trace, id, 'producer') ?? findEnqueue(trace, id);
       if (poll !== undefined) polled.set(consumer, { poll, producer: producer ?? -1 });
       else if (producer !== undefined && known.size < known.add(producer).size) addPair(producers, consumer, producer);

@@ -39,6 +39,8 @@ interface JsonError {
 }
 
 const STEP_BYTES = 512 * 1024;
+/** An exporter writes a batch of several hundred spans on one line. Such a line is parsed without a scan of its bytes. */
+const MAX_LINE_BYTES = 2 * 1024 * 1024;
 const MAX_ERRORS = 100;
 /** Maximum nesting of containers that are too large to parse at once, or that are truncated. */
 const MAX_DEPTH = 200;
@@ -144,7 +146,7 @@ export function createJsonStream(revive: JsonReviver = (item) => item): JsonStre
     if (!input.isScanning) {
       const { bytes, pos, finished } = input;
       const feed = bytes.indexOf(LINE_FEED, pos);
-      if (feed < 0 && !finished && bytes.length - pos < MAX_PARSE_BYTES) return false;
+      if (feed < 0 && !finished && bytes.length - pos < MAX_LINE_BYTES) return false;
       if (readLine(byte, feed < 0 ? bytes.length : feed)) return true;
     }
     return readValue((value, isComplete) => addValue(isComplete ? revive(value, undefined) : value));
@@ -158,17 +160,19 @@ export function createJsonStream(revive: JsonReviver = (item) => item): JsonStre
   /** Consumes the line up to `end` as one top-level value. Returns false if the value may span several lines. */
   function readLine(first: number, end: number): boolean {
     const { bytes, pos } = input;
-    if (end - pos > MAX_PARSE_BYTES) return false;
+    if (end - pos > MAX_LINE_BYTES) return false;
     const last = input.lastNonSpace(end);
     // After an opener, an object on the next line is a nested value, not the next record.
     const recordFollows = bytes[end + 1] === OPEN_BRACE && first === OPEN_BRACE && !OPENERS.has(bytes[last]!);
-    const isLine = lineDelimited || recordFollows || (first !== OPEN_BRACE && first !== OPEN_BRACKET);
+    // A long line is never skipped as a whole, because it may have many valid items.
+    const isShort = end - pos <= MAX_PARSE_BYTES;
+    const isLine = isShort && (lineDelimited || recordFollows || (first !== OPEN_BRACE && first !== OPEN_BRACKET));
     const hasComma = bytes[last] === COMMA;
     if (!isLine && !CLOSERS.has(bytes[hasComma ? last - 1 : last]!)) return false;
     const value = input.parse(pos, hasComma ? last : last + 1);
     if (value !== undefined) {
       addValue(revive(value, undefined));
-      lineDelimited ||= recordFollows;
+      lineDelimited ||= isLine && recordFollows;
     } else if (!isLine) return false;
     else if (input.finished && end === bytes.length && first === OPEN_BRACE) truncated.add(undefined);
     // A Markdown code fence around the data is not an error.

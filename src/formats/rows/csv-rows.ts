@@ -1,10 +1,12 @@
 /** Reader for rows of spans in CSV or TSV. */
+import { createHiddenField } from '../../base/structures/hidden-field';
 import type { Format } from '../format';
 import { numberedRowsOfCsv, reportMissingEnd } from '../io/csv';
 import { textInput } from '../io/reader';
 import type { ReadContext } from '../io/reader';
 import { QUICK_BYTES } from '../io/sniff';
 import { withDecoding } from '../io/with-decoding';
+import { isJsonObject } from '../plain';
 import type { JsonObject } from '../plain';
 import { readRecords } from '../responses/reader';
 import { EMPTY_RESULT } from '../responses/server-errors';
@@ -22,7 +24,7 @@ const TRACE_COLUMN = /^[\w. ]{0,13}trace[ _.-]?id$/i;
 /** A store of logs has each span as JSON in one column. */
 const MESSAGE_COLUMN = /^@?message$/i;
 /** How databases export a missing value. */
-const NULLS: ReadonlySet<string> = new Set(['', '\\N', 'NULL', 'null']);
+const NULLS = ['', '\\N', 'NULL', 'null'];
 
 export const spanRowsCsv: Format = {
   id: 'rows-csv',
@@ -45,14 +47,14 @@ export const spanRowsCsv: Format = {
 };
 
 function spansIn(text: string, context: ReadContext): Iterable<Span> {
-  const lines = new WeakMap<object, number>();
+  const lines = createHiddenField<object, number>();
   return readRecords({ name: TABLE }, context, (records) =>
     spansOfRows(
       () => objectsIn(text, (object, line) => lines.set(object, line)),
       {
         ...records,
         skipRecord(record, index) {
-          const line = lines.get(record as object);
+          const line = isJsonObject(record) ? lines.get(record) : undefined;
           if (line === undefined) records.skipRecord(record, index);
           else context.skip(line, `this is not a span of ${TABLE}`);
         },
@@ -91,9 +93,11 @@ function* objectsIn(text: string, onObject?: (object: JsonObject, line: number) 
 function objectOf(header: readonly string[], cells: readonly string[]): JsonObject {
   const fits = header.every((name, n) => name === '' || n < cells.length) && !cells.slice(header.length).some(Boolean);
   if (!fits) return {};
-  return Object.fromEntries(
-    header.flatMap((name, n) => (name === '' ? [] : [[name, NULLS.has(cells[n]!) ? null : cells[n]]])),
-  );
+  const object: Record<string, string | null> = {};
+  header.forEach((name, n) => {
+    if (name !== '' && name !== '__proto__') object[name] = NULLS.includes(cells[n]!) ? null : cells[n]!;
+  });
+  return object;
 }
 
 function namesSpanColumns(cells: readonly string[]): boolean {

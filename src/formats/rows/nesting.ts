@@ -36,10 +36,12 @@ interface Nesting {
 }
 
 function nestingsOf(spans: readonly Span[], endOf: (span: Span) => number | undefined): Nesting[] {
-  const byId = new Map(spans.map((span) => [`${span.trace} ${span.id}`, span]));
+  const byTrace = new Map<string, Map<string, Span>>();
+  for (const span of spans)
+    byTrace.set(span.trace, (byTrace.get(span.trace) ?? new Map<string, Span>()).set(span.id, span));
   const nestings: Nesting[] = [];
   for (const child of spans) {
-    const parent = child.parent === undefined ? undefined : byId.get(`${child.trace} ${child.parent}`);
+    const parent = child.parent === undefined ? undefined : byTrace.get(child.trace)!.get(child.parent);
     const parentEnd = parent && endOf(parent);
     if (parentEnd !== undefined && child.start !== undefined && child.kind !== 'consumer')
       nestings.push({ child, parent: parent!, parentEnd });

@@ -33,6 +33,9 @@ const MAX_SPANS = 300_000;
 const MAX_EVENTS = 5_000_000;
 const SLICE = 50_000;
 
+/** All parts of a file share these, so a search reads each trace once. */
+const otherTraces = new WeakMap<readonly ListedTrace[], readonly OtherTrace[]>();
+
 /** A pause of a process, observed externally, for example by a debugger. Without `to` it is still paused. */
 export interface Pause {
   readonly of: (process: Process) => boolean;
@@ -48,8 +51,8 @@ interface EarlierInput {
 
 export interface MapOptions extends LinkOptions {
   readonly pauses?: readonly Pause[];
-  /** Attaches the analysis of the spans to the trace, after its last event. `others` are compared with it. */
-  readonly explain?: { readonly others: readonly ListedTrace[] } | undefined;
+  /** Attaches the analysis of the spans to the trace, after its last event. `others` are compared with one request. */
+  readonly explain?: { readonly others: readonly ListedTrace[]; readonly hasSeveralRequests?: true } | undefined;
   /** Returns the records that releases up to 0.14.0 showed for this trace. */
   readonly earlierInput?: () => EarlierInput;
   /** What the input lacks. The analysis carries it. */
@@ -137,8 +140,8 @@ export function* mapSpans(
   if (explain !== undefined && spans.length > 0) {
     yield;
     const { explanation, detail } = yield* explainSpans(linked, events);
-    const comparison = yield* compareWithTypical(explanation, explain.others);
-    const others = explain.others.map(otherTraceOf);
+    const comparison = explain.hasSeveralRequests ? undefined : yield* compareWithTypical(explanation, explain.others);
+    const others = otherTracesOf(explain.others);
     setOriginFacts(builder.trace, {
       kind: 'spans',
       explained: {
@@ -159,6 +162,11 @@ export function* mapSpans(
 
 function formerLanesOf({ formerLanes }: Messages): Pick<Explanation, 'formerLanes'> {
   return formerLanes.size === 0 ? {} : { formerLanes: Array.from(formerLanes, ([id, lane]) => ({ id, lane })) };
+}
+
+function otherTracesOf(listed: readonly ListedTrace[]): readonly OtherTrace[] {
+  if (!otherTraces.has(listed)) otherTraces.set(listed, listed.map(otherTraceOf));
+  return otherTraces.get(listed)!;
 }
 
 function otherTraceOf({ summary, spans, logs = [] }: ListedTrace): OtherTrace {

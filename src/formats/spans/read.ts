@@ -59,6 +59,10 @@ interface ParsedSpans extends TraceGroups {
   readonly logs: readonly Log[];
   readonly listed: readonly ListedTrace[] | undefined;
   readonly labels: readonly string[] | undefined;
+  /** The groups in the order of `listed`. */
+  readonly ordered: readonly (readonly Span[])[];
+  /** The IDs of the traces in each of `ordered`. */
+  readonly traceIds: readonly (readonly string[])[];
 }
 
 /** `ownNotes` are the notes that are about the part, and not about its file. */
@@ -102,7 +106,9 @@ export function createSpansReader<T = JsonStream>(
     }
     const listed = groups.length > 1 ? yield* listTraces(groups, logs) : undefined;
     const labels = listed?.slice(0, MAX_GROUPS).map(({ summary }) => traceLabel(summary));
-    yield* readPart({ ...traceGroups, source, logs, listed, labels }, options, context);
+    const ordered = listed?.map((trace) => trace.spans) ?? groups;
+    const traceIds = ordered.map(traceIdsOf);
+    yield* readPart({ ...traceGroups, source, logs, listed, labels, ordered, traceIds }, options, context);
   });
 }
 
@@ -145,16 +151,15 @@ function readPart(recording: ParsedSpans, options: SpanReadOptions, context: Rea
 }
 
 function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: ReadContext): Generator<void, void> {
-  const { groups, traces: spansOfTraces, repeated, logs: allLogs, listed, labels } = recording;
+  const { groups, traces: spansOfTraces, repeated, logs: allLogs, listed, labels, ordered, traceIds } = recording;
   const addTraceHoles = (group: readonly Span[]): void => {
     const holes = holesOfGroup(group, recording);
     if (holes.length > 0) addHoles(holes, statedTraceHoles(group), context);
   };
-  const ordered = listed?.map((trace) => trace.spans) ?? groups;
   const wanted = options.follow === undefined ? options : yield* followedPart(options.follow, recording, context);
   if (wanted === undefined) return;
   const { part, followed } = wanted;
-  const named = part === undefined ? undefined : groupsOfReference(ordered.map(traceIdsOf), part);
+  const named = part === undefined ? undefined : groupsOfReference(traceIds, part);
   const choice = requestedTrace(ordered, options.trace, named, labels, context);
   if (choice === undefined) return;
   const reason = listed && notAnalyzedText([choice.index, ...(named ?? [])].map((index) => listed[index]!));
@@ -162,7 +167,7 @@ function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: Rea
   const chosen = choice.spans;
   const { trace: drawn } = context.builder;
   const filePart: FilePart = {
-    ...tracePart(ordered, choice.index, chosen),
+    ...tracePart(traceIds, choice.index, chosen),
     identifiers: listed && createIdentifierSearch(listed),
     read: (reference) => readAll(otherPartReader(drawn, drawn.holes, reference)!, ''),
   };

@@ -5,9 +5,8 @@ import { shortTraceId } from '../../trace/span-report/event-keys';
 import { traceReference, tracesOfReference } from '../../trace/file-parts';
 import type { FilePart } from '../../trace/file-parts';
 
-/** `shown` are the spans of the group `index`, or those of one of its traces. */
-export function tracePart(groups: readonly (readonly Span[])[], index: number, shown = groups[index]!): FilePart {
-  const ids = groups.map(traceIdsOf);
+/** `ids` has the trace IDs of each group. `shown` are the spans of the group `index`, or those of one of its traces. */
+export function tracePart(ids: readonly (readonly string[])[], index: number, shown: readonly Span[]): FilePart {
   const own = traceIdsOf(shown).map(traceReference);
   return {
     execution: index + 1,

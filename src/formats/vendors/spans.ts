@@ -209,7 +209,7 @@ export function secondsOf(origin: Origin, value: unknown): number | undefined {
 /** Converts a date with a time of day. */
 export function dateOf(origin: Origin, value: unknown): number | undefined {
   if (typeof value !== 'string') return undefined;
-  // Neighbouring spans mostly share their minute, so an ISO date in UTC is parsed only from the seconds on.
+  // Neighbouring spans mostly share their minute, so an ISO date without an offset is parsed only from the seconds on.
   const iso = ISO_UTC.exec(value);
   if (iso !== null) {
     if (iso[1] !== lastMinute.text)
@@ -219,7 +219,7 @@ export function dateOf(origin: Origin, value: unknown): number | undefined {
   const time = parseDateTime(value.trim());
   return time?.dated === true ? origin.at(Number(time.ns / SECOND), Number(time.ns % SECOND)) : undefined;
 }
-const ISO_UTC = /^(\d{4}-\d\d-\d\dT\d\d:\d\d):(\d\d)(?:\.(\d{1,9}))?Z$/;
+const ISO_UTC = /^(\d{4}-\d\d-\d\d[T ]\d\d:\d\d):(\d\d)(?:\.(\d{1,9}))?Z?$/;
 let lastMinute = { text: '', seconds: 0 };
 const SECOND = 1_000_000_000n;
 

@@ -1,9 +1,10 @@
 /** Finds the spans that handle or receive messages, and what each of them records about its messages. */
 import { SLICE } from '../../base/job';
+import { createHiddenField } from '../../base/structures/hidden-field';
 import { linkedMessageFacts } from '../../spans/facts/read-facts';
 import type { MessageFacts } from '../../spans/facts/span-facts';
 import { isSettlement } from '../../spans/queues';
-import type { Link } from '../../spans/span';
+import type { Link, Span } from '../../spans/span';
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import { childrenOf } from '../../trace/span-report/tree';
 import { hasFlag } from '../graph/span-graph';
@@ -26,6 +27,9 @@ export interface Receipt {
 
 type Reference = Pick<Receipt, 'publish' | 'isLinked' | 'facts'>;
 
+/** A batch is analysed with each of its requests. */
+const distinctLinks = createHiddenField<Span, readonly Link[]>();
+
 /** Returns the receipts in order of their recorded start. */
 export function* findReceipts(graph: SpanGraph, publishes: Publishes): Generator<void, Receipt[]> {
   const { role, facts } = graph;
@@ -39,8 +43,8 @@ export function* findReceipts(graph: SpanGraph, publishes: Publishes): Generator
     if (!isReceiver || own?.isSettlement === true) continue;
     const isPoll = !handlesMessage(graph, span);
     const { references, batchSize } = yield* referencesOf(graph, publishes, span);
-    for (const reference of references)
-      if (!isPoll || namesMessage(reference)) receipts.push({ span, ...reference, batchSize, isPoll });
+    for (const { publish, isLinked, facts: named } of isPoll ? references.filter(namesMessage) : references)
+      receipts.push({ span, publish, isLinked, facts: named, batchSize, isPoll });
   }
   return receipts;
 }
@@ -95,13 +99,10 @@ function* linkedReferences(
 ): Generator<void, { linked: Reference[]; count: number }> {
   const { spans, ids } = graph;
   const linked: Reference[] = [];
-  const seen = new Set<string>();
   let count = 0;
-  for (const [n, link] of spans[span]!.links.entries()) {
+  for (const [n, link] of (yield* distinctLinksOf(spans[span]!)).entries()) {
     if (n % SLICE === SLICE - 1) yield;
     const reference = { publish: linkedPublish(link), isLinked: true, facts: linkedMessageFacts(link, spans[span]!) };
-    const key = `${link.trace} ${link.id} ${reference.facts?.id}`;
-    if (seen.size === seen.add(key).size) continue;
     if (namesMessage(reference)) linked.push(reference);
     if (namesMessage(reference) || ids.first(link.trace, link.id) < 0) count++;
   }
@@ -112,4 +113,19 @@ function* linkedReferences(
       if (publishes.recordedBy(at) >= 0) return publishes.recordedBy(at);
     return -1;
   }
+}
+
+/** Keeps the first link to each message. */
+function* distinctLinksOf(consumer: Span): Generator<void, readonly Link[]> {
+  const known = consumer.links.length < 2 ? consumer.links : distinctLinks.get(consumer);
+  if (known !== undefined) return known;
+  const links: Link[] = [];
+  const seen = new Set<string>();
+  for (const [n, link] of consumer.links.entries()) {
+    if (n % SLICE === SLICE - 1) yield;
+    const key = `${link.trace} ${link.id} ${linkedMessageFacts(link, consumer)?.id}`;
+    if (seen.size < seen.add(key).size) links.push(link);
+  }
+  distinctLinks.set(consumer, links);
+  return links;
 }

@@ -54,9 +54,10 @@ export function batchShareOf(spans: readonly Span[], logs: readonly Log[], reque
   const logsOf = new Map<number, Log[]>();
   for (const log of logs) addTo(logsOf, forest.indexOf(log.trace, log.span), log);
   const isOwn = createNameTest(requestNames(forest, owner, logsOf, request));
-  assignOwners(forest, owner, batches, (span) =>
-    isOwn([...spanNames(spans[span]!), ...(logsOf.get(span) ?? []).flatMap(logNames)]),
-  );
+  assignOwners(forest, owner, batches, (span) => {
+    const [names, logged] = [spanNames(spans[span]!), logsOf.get(span)];
+    return isOwn(logged === undefined ? names : [...names, ...logged.flatMap(logNames)]);
+  });
   const isForeignLog = (log: Log): boolean => {
     const spanOwner =
       owner[forest.indexOf(log.trace, log.span)] ?? (log.trace === request ? OWNER.request : OWNER.batch);
@@ -68,15 +69,18 @@ export function batchShareOf(spans: readonly Span[], logs: readonly Log[], reque
 
 function forestOf(spans: readonly Span[]): Forest {
   const indexes = new Map<string | undefined, Map<string | undefined, number>>();
-  for (const [span, { trace, id }] of spans.entries())
-    indexes.set(trace, (indexes.get(trace) ?? new Map<string, number>()).set(id, span));
+  spans.forEach(({ trace, id }, span) => {
+    if (!indexes.has(trace)) indexes.set(trace, new Map());
+    indexes.get(trace)!.set(id, span);
+  });
   const indexOf: Forest['indexOf'] = (trace, id) => indexes.get(trace)?.get(id) ?? -1;
-  const parent = Int32Array.from(spans, (span) => {
+  const parentOf = (span: Span): number => {
     if (span.parent !== undefined) return indexOf(span.trace, span.parent);
     return batchSizeOf(span) === 1 ? indexOf(span.links[0]!.trace, span.links[0]!.id) : -1;
-  });
+  };
+  const parent = new Int32Array(spans.map(parentOf));
   const children = new Map<number, number[]>();
-  for (const [span, up] of parent.entries()) addTo(children, up, span);
+  parent.forEach((up, span) => addTo(children, up, span));
   const order = [...(children.get(-1) ?? [])];
   for (const span of order) for (const child of children.get(span) ?? []) order.push(child);
   return { spans, traces: new Set(indexes.keys() as Iterable<string>), parent, order, indexOf };
@@ -101,7 +105,7 @@ function isSharedBatch({ spans, traces, parent, indexOf }: Forest, index: number
 function sharedZone({ spans, traces, parent, order }: Forest, batches: readonly number[], request: string): Uint8Array {
   const owner = new Uint8Array(spans.length);
   const shared = new Set(
-    spans.flatMap((span) => (span.kind === 'consumer' && linksBeyond(span, traces) ? span.trace : [])),
+    spans.filter((span) => span.kind === 'consumer' && linksBeyond(span, traces)).map(({ trace }) => trace),
   );
   for (const span of batches) {
     owner[span] = OWNER.batch;
@@ -162,8 +166,8 @@ function blameOf(
   /** For each span with failed children: whether all of them have failed for other requests. */
   const hasOnlyForeign = new Map<number, boolean>();
   for (const span of order.toReversed()) {
-    const errors = owner[span] === OWNER.batch ? (logsOf.get(span) ?? []).filter(isErrorNote) : [];
-    const isNamed = isOwn(errors.flatMap(logNames));
+    const logged = owner[span] === OWNER.batch ? logsOf.get(span) : undefined;
+    const isNamed = logged && isOwn(logged.filter(isErrorNote).flatMap(logNames));
     if (isNamed === true) failedForRequest.add(span);
     if (!hasFailed(spans[span]!)) continue;
     if (owner[span] === OWNER.batch && (isNamed === undefined ? hasOnlyForeign.get(span) : !isNamed))

@@ -16,13 +16,16 @@ export function batchSizeOf(span: Span): number {
 
 /** Returns the links of a span that lead into these traces. */
 export function linksInto(span: Span, traces: ReadonlySet<string>): readonly Link[] {
+  if (span.links.length === 0) return span.links;
   if (span.links.length <= traces.size) return span.links.filter(({ trace }) => traces.has(trace));
   if (linksByTrace.get(span) === undefined) {
     const index = new Map<string, Link[]>();
     for (const link of span.links) addTo(index, link.trace, link);
     linksByTrace.set(span, index);
   }
-  return [...traces].flatMap((trace) => linksByTrace.get(span)!.get(trace) ?? []);
+  const links: Link[] = [];
+  for (const trace of traces) for (const link of linksByTrace.get(span)!.get(trace) ?? []) links.push(link);
+  return links;
 }
 
 export function linksBeyond(span: Span, traces: ReadonlySet<string>): boolean {

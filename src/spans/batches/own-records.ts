@@ -16,10 +16,9 @@ export function ownRecords(spans: readonly Span[], logs: readonly Log[]): Record
   const isShared = spans.some(({ links }) => links.length > 0) && mayNameRequests({ spans, logs }, spans[0]!.trace);
   const share = isShared ? batchShareOf(spans, logs, rootOf(spans)!.trace) : undefined;
   if (share === undefined) return { spans, logs };
-  const own = spans.flatMap((span, index) => {
-    if (share.owner[index] === OWNER.foreign) return [];
-    return share.failedForOthers.has(index) ? withoutError(span) : span;
-  });
+  const own = spans
+    .map((span, index) => (share.failedForOthers.has(index) ? withoutError(span) : span))
+    .filter((_, index) => share.owner[index] !== OWNER.foreign);
   return { spans: own, logs: share.logs };
 }
 
@@ -34,8 +33,22 @@ export function mayNameRequests({ spans, logs }: Records, except?: string): bool
 
 /** Returns a span at the same place that says nothing, so that no rule applies to it. */
 export function blankSpan({ trace, id, parent, start, end = start, origin, process }: Span): Span {
-  const empty = { name: '', attributes: {}, links: NO_LINKS, notes: NO_NOTES, failed: false };
-  return { trace, id, parent, kind: 'internal', start, end, origin, process, ...empty };
+  const [name, attributes, links, notes] = ['', {}, NO_LINKS, NO_NOTES];
+  return {
+    trace,
+    id,
+    parent,
+    kind: 'internal',
+    start,
+    end,
+    origin,
+    process,
+    name,
+    attributes,
+    links,
+    notes,
+    failed: false,
+  };
 }
 
 function withoutError(span: Span): Span {

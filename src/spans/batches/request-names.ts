@@ -44,12 +44,14 @@ export function messageNames(message: MessageFacts | undefined): Name[] {
 export function createNameTest(own: Iterable<Name>): NameTest {
   const values = new Map<string, Set<string>>();
   for (const { kind, value } of own) values.set(kind, (values.get(kind) ?? new Set<string>()).add(value));
+  const isOwn = ({ kind, value }: Name): boolean => values.get(kind)!.has(value);
   return (names) => {
     const known = names.filter(({ kind }) => values.has(kind));
     if (known.length === 0) return undefined;
+    if (known.length === 1) return isOwn(known[0]!);
     const messages = known.filter(({ kind }) => MESSAGE_KINDS.includes(kind));
     const deciding = messages.length > 0 ? messages : known;
-    const equalKinds = new Set(deciding.flatMap(({ kind, value }) => (values.get(kind)!.has(value) ? kind : [])));
+    const equalKinds = new Set(deciding.filter(isOwn).map(({ kind }) => kind));
     return deciding.every(({ kind }) => equalKinds.has(kind));
   };
 }

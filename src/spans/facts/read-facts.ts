@@ -1,7 +1,7 @@
 /** Turns a span into its facts, once. */
 import { createHiddenField } from '../../base/structures/hidden-field';
 import { DRIVER_SKIP } from '../error-patterns';
-import type { Link, Span } from '../span';
+import type { Attributes, Link, Span } from '../span';
 import type { NameRule } from './dialect';
 import { BATCH_OPERATION, DIALECTS } from './dialects';
 import { readMessage } from './read-message';
@@ -77,15 +77,20 @@ export function readIsEnqueue(span: Span): boolean {
 
 /** Returns what a link of a consumer records about its message. The consumer's span has what all its messages share. */
 export function linkedMessageFacts(link: Link, consumer: Span): MessageFacts | undefined {
+  if (link.attributes === undefined) return sharedMessageFacts(consumer);
   // Each request of a batch asks for all its links.
   let facts = knownOfLink.get(link);
-  if (facts === undefined) knownOfLink.set(link, (facts = readLinkedMessage(link, consumer)));
+  if (facts === undefined) knownOfLink.set(link, (facts = readLinkedMessage(link.attributes, consumer)));
   return facts;
 }
 
-function readLinkedMessage({ attributes }: Link, consumer: Span): MessageFacts | undefined {
+function sharedMessageFacts(consumer: Span): MessageFacts | undefined {
   const own = factsOf(consumer).message;
-  if (attributes === undefined) return own && { ...own, id: undefined, isOffset: false, deliveryCount: undefined };
+  const isOfOneMessage = own?.id !== undefined || own?.deliveryCount !== undefined;
+  return isOfOneMessage ? { ...own, id: undefined, isOffset: false, deliveryCount: undefined } : own;
+}
+
+function readLinkedMessage(attributes: Attributes, consumer: Span): MessageFacts | undefined {
   const { values } = CURRENT.fieldsOf({ ...consumer, attributes });
   const hasId = (values[FIELD.messageId] ?? values[FIELD.offset]) !== undefined;
   const joined = { ...consumer, attributes: { ...consumer.attributes, ...attributes } };

@@ -35,7 +35,8 @@ export function readMessage(span: Span, fields: Fields): MessageFacts | undefine
   const queue = textAt(fields, FIELD.queue) ?? destination;
   const routingKey = textAt(fields, FIELD.routingKey);
   const partition = textAt(fields, FIELD.partition);
-  const groups = [textAt(fields, FIELD.group), textAt(fields, FIELD.subscription)].filter(Boolean);
+  const [group, subscription] = [textAt(fields, FIELD.group), textAt(fields, FIELD.subscription)];
+  const { id, isOffset } = readId(fields, partition);
   return {
     system,
     broker: system ?? fields.dialects.traits.broker,
@@ -44,11 +45,12 @@ export function readMessage(span: Span, fields: Fields): MessageFacts | undefine
     routingKey,
     operation,
     partition,
-    ...readId(fields, partition),
+    id,
+    isOffset,
     queue,
     task,
     taskId: textAt(fields, FIELD.taskId),
-    group: groups.join(' ') || undefined,
+    group: group && subscription ? `${group} ${subscription}` : (group ?? subscription),
     deliveryCount: readDeliveryCount(fields),
     isEnqueue,
     isSettlement: SETTLEMENT.test(operation ?? textAt(fields, FIELD.jobOperation) ?? ''),

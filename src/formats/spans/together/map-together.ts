@@ -50,7 +50,8 @@ export function* mapTogether(
   { others, followed, ...options }: TogetherOptions,
 ): Generator<void, readonly string[]> {
   const joined = joinRequests(traces);
-  const notes = yield* mapSpans(joined.spans, builder, { ...options, logs: joined.logs, explain: { others } });
+  const explain = { others, hasSeveralRequests: true } as const;
+  const notes = yield* mapSpans(joined.spans, builder, { ...options, logs: joined.logs, explain });
   const explained = explainedOf(builder.trace)!;
   const whole = {
     ...explained.explanation,
@@ -93,7 +94,6 @@ export function* mapTogether(
     concurrent: [],
     largeSpans: [],
     after: undefined,
-    comparison: undefined,
   };
   // Only the trace ID depends on the request from which the reader has come.
   const summary = { ...joined.requests[0]!.summary, trace: traces[0]!.summary.trace, spans: joined.spans.length };
