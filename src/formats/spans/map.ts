@@ -140,7 +140,7 @@ export function* mapSpans(
   if (explain !== undefined && spans.length > 0) {
     yield;
     const { explanation, detail } = yield* explainSpans(linked, events);
-    const comparison = explain.hasSeveralRequests ? undefined : yield* compareWithTypical(explanation, explain.others);
+    const comparison = yield* compareWithTypical(explanation, comparableTraces(explain));
     const others = otherTracesOf(explain.others);
     setOriginFacts(builder.trace, {
       kind: 'spans',
@@ -162,6 +162,10 @@ export function* mapSpans(
 
 function formerLanesOf({ formerLanes }: Messages): Pick<Explanation, 'formerLanes'> {
   return formerLanes.size === 0 ? {} : { formerLanes: Array.from(formerLanes, ([id, lane]) => ({ id, lane })) };
+}
+
+function comparableTraces({ others, hasSeveralRequests }: NonNullable<MapOptions['explain']>): readonly ListedTrace[] {
+  return hasSeveralRequests ? [] : others;
 }
 
 function otherTracesOf(listed: readonly ListedTrace[]): readonly OtherTrace[] {
