@@ -79,7 +79,7 @@ describe.each(['corrected', 'recorded'] as const)('with %s times', (times) => {
   const outputs: [string, () => Iterable<string>][] = [
     ['the report', () => reportLines(explainedOf(trace)!.explanation)],
     ['Mermaid text', () => writeMermaid(trace, { story: true })],
-    ...(['timeline', 'tree', 'sequence', undefined] as const).map((view): [string, () => Iterable<string>] => [
+    ...(['space-time', 'sequence', undefined] as const).map((view): [string, () => Iterable<string>] => [
       `the picture of the view ${view}`,
       () => writeSvg(trace, { story: view !== undefined, view }),
     ]),
