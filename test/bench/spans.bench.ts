@@ -18,7 +18,7 @@ import { root as repository } from '../bundled';
 import { median } from './figure';
 import type { Figure } from './figure';
 import { parseUsageOf, usageOf } from './process-usage';
-import { RECORDINGS, repeatedRecording } from './recorded-days';
+import { RECORDINGS, repeatedRecording, rowsAsCsv } from './recorded-days';
 
 const SPANS = 100_000;
 /** Produces a single JSON value of about 500 MB. */
@@ -106,8 +106,13 @@ function recordedDay(shape: string, fixture: string): Figure[] {
     const note = `${Math.round(median(runs.map(([ms]) => ms)))} ms, ${(bytes.length / 1e6).toFixed(0)} MB; aim: 1.5`;
     return { name: `100 k spans of ${shape}: ${place}`, value, unit: 'times JSON.parse', note };
   };
+  const explain = (input: string) => (): [number, number] => [
+    1000 * usageOf(folder, join(repository, 'dist', 'cli.js'), 'explain', input).seconds,
+    1000 * parseUsageOf(folder, file).seconds,
+  ];
   try {
     writeFileSync(join(folder, file), bytes);
+    writeFileSync(join(folder, 'day.csv'), rowsAsCsv(bytes));
     return [
       figure('editor', () => {
         const start = process.cpuUsage();
@@ -115,10 +120,8 @@ function recordedDay(shape: string, fixture: string): Figure[] {
         const parseMs = cpuMsSince(start);
         return [openTrace(bytes).allMs, parseMs];
       }),
-      figure('command line', () => [
-        1000 * usageOf(folder, join(repository, 'dist', 'cli.js'), 'explain', file).seconds,
-        1000 * parseUsageOf(folder, file).seconds,
-      ]),
+      figure('command line', explain(file)),
+      figure('command line, as CSV', explain('day.csv')),
     ];
   } finally {
     rmSync(folder, { recursive: true });

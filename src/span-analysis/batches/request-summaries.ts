@@ -21,6 +21,8 @@ type Summarize = (spans: readonly Span[], options: { readonly logs: readonly Log
 interface Consumer {
   readonly key: string;
   readonly linking: readonly Span[];
+  /** The different services of `linking`. */
+  readonly services: readonly string[];
   readonly trouble: Records | undefined;
   readonly mayNameRequests: boolean;
 }
@@ -41,8 +43,9 @@ export function createRequestSummarizer(summarize: Summarize): RequestSummarizer
       // The outlines of a very large batch may differ between its requests.
       const key = `${spans[0]!.trace} ${spans.length} ${spans[0]!.id} ${spans.at(-1)!.id}`;
       const linking = spans.filter(({ links }) => links.length > 0);
-      const trouble = troubleOf(records);
-      consumers.set(records, (consumer = { key, linking, trouble, mayNameRequests: mayNameRequests(records) }));
+      const services = [...new Set(linking.map(({ process }) => process.service))];
+      consumer = { key, linking, services, trouble: troubleOf(records), mayNameRequests: mayNameRequests(records) };
+      consumers.set(records, consumer);
     }
     return consumer;
   }
@@ -62,7 +65,7 @@ export function createRequestSummarizer(summarize: Summarize): RequestSummarizer
     if (shared === undefined || shared.size === 0) return yield* summarizeAll(traces);
     const ownTraces = traces.filter((trace) => !shared.has(trace));
     const batches = [...shared.values()];
-    const services = batches.flatMap((batch) => [...new Set(batch.linking.map(({ process }) => process.service))]);
+    const services = batches.flatMap((batch) => batch.services);
     const isRedelivered = new Set(services).size < services.length;
     const troubles = batches.flatMap(({ trouble }) => trouble ?? []);
     const isNamed = batches.some((batch) => batch.mayNameRequests);

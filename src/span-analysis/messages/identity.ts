@@ -76,8 +76,10 @@ export function consumerKey({ service, texts, name, facts }: SpanGraph, span: nu
 function publishesOfSeveral(graph: SpanGraph, receipts: readonly Receipt[]): Set<number> {
   const firstIds = new Map<string, string>();
   const several = new Set<number>();
+  const counts = new Int32Array(graph.spans.length);
+  for (const { publish } of receipts) if (publish >= 0) counts[publish]!++;
   for (const { span, publish, facts } of receipts) {
-    if (publish < 0 || facts?.id === undefined) continue;
+    if (publish < 0 || counts[publish] === 1 || facts?.id === undefined) continue;
     const [key, id] = [`${publish} ${consumerKey(graph, span)}`, scopedId(facts)];
     if (!firstIds.has(key)) firstIds.set(key, id);
     else if (firstIds.get(key) !== id) several.add(publish);
@@ -86,8 +88,8 @@ function publishesOfSeveral(graph: SpanGraph, receipts: readonly Receipt[]): Set
 }
 
 /** A message that is forwarded to another queue may keep its ID, and is another message there. */
-function scopedId({ queue, routingKey, partition, id, isOffset }: MessageFacts): string {
-  return [queue, routingKey, isOffset ? partition : '', id].join('\n');
+function scopedId({ queue = '', routingKey = '', partition = '', id = '', isOffset }: MessageFacts): string {
+  return `${queue}\n${routingKey}\n${isOffset ? partition : ''}\n${id}`;
 }
 
 /** A producer may name its exchange, and a consumer its queue. */
