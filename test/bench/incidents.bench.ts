@@ -1,10 +1,10 @@
 /** Measures the CPU time of selecting another finding in a sequence diagram, and of following an identifier. */
 import { runToEnd } from '../../src/base/job';
 import { sequenceDiagramOf } from '../../src/diagram/content/sequence/diagram';
+import type { Scene } from '../../src/diagram/scene/scene';
 import { layOutSequence } from '../../src/diagram/sequence/layout/plan';
 import { formatById } from '../../src/formats/formats';
 import { layOutSequencePage } from '../../src/formats/svg/sequence';
-import type { Story } from '../../src/diagram/content/foot/story';
 import { withIncident } from '../../src/formats/svg/incident';
 import { queryTraces } from '../../src/span-analysis/lists/trace-query';
 import { filePartOf, togetherReference } from '../../src/trace/file-parts';
@@ -31,7 +31,7 @@ function selection(): Figure {
   const trace = traceOf(oneRequestWithMessages(5000));
   const { findings } = explainedOf(trace)!.explanation;
   // The view keeps the scene of its trace.
-  const { scene } = drawnStory(trace);
+  const scene = drawnScene(trace);
   const times = Array.from({ length: RUNS }, (_, run) => {
     const part = { story: true, incidentChoice: { finding: (run + 1) % findings.length } };
     return cpuMsOf(() => layOutSequence(sequenceDiagramOf(scene, part), { widthPx: WIDTH_PX }));
@@ -54,7 +54,7 @@ function follow(shape: string, bytes: Buffer): Figure[] {
     cpuMsOf(() => {
       const [identifier] = runToEnd(part.identifiers!.lookUp(textOf(run))).found;
       const { traces } = runToEnd(part.identifiers!.follow(identifier!));
-      drawnStory(part.read!(togetherReference(traces)).trace);
+      drawnScene(part.read!(togetherReference(traces)).trace);
     }),
   );
   const name = `100 k spans of ${shape}`;
@@ -66,9 +66,9 @@ function follow(shape: string, bytes: Buffer): Figure[] {
 }
 
 /** Lays out the diagram with which a trace opens. */
-function drawnStory(trace: Trace): Story {
+function drawnScene(trace: Trace): Scene {
   const job = layOutSequencePage(trace, withIncident(trace, { view: 'sequence', story: true }));
-  for (let step = job.next(); ; step = job.next()) if (step.done === true) return step.value.story;
+  for (let step = job.next(); ; step = job.next()) if (step.done === true) return step.value.story.scene;
 }
 
 function traceOf(bytes: Uint8Array): Trace {

@@ -1,4 +1,6 @@
 /** Generates OTLP files of a shop that publishes each order, and of a worker that consumes the orders. */
+import { addTo } from '../../src/base/structures/collections';
+
 type Fields = Readonly<Record<string, string | number>>;
 
 interface Recorded {
@@ -129,7 +131,8 @@ function attributesOf(fields: Fields): object[] {
 
 function otlpLines(all: readonly Recorded[]): Buffer {
   const lines = range(Math.ceil(all.length / SPANS_PER_LINE), (n) => {
-    const byService = Map.groupBy(all.slice(n * SPANS_PER_LINE, (n + 1) * SPANS_PER_LINE), ({ service }) => service);
+    const byService = new Map<string, Recorded[]>();
+    for (const each of all.slice(n * SPANS_PER_LINE, (n + 1) * SPANS_PER_LINE)) addTo(byService, each.service, each);
     const resourceSpans = Array.from(byService, ([service, own]) => ({
       resource: { attributes: attributesOf({ 'service.name': service }) },
       scopeSpans: [{ spans: own.map(({ span }) => span) }],
