@@ -7,6 +7,7 @@
  * @property {number} [skipped]
  * @property {string[]} failures one line for each failure
  * @property {{ path: string, durationMs: number }[]} [files] the time of each test file
+ * @property {{ path: string, durationMs: number }[]} [overBudget] the tests that should have the tag `slow`
  */
 
 /** @returns {Counts} */
@@ -28,10 +29,11 @@ export function merge(...all) {
     skipped: total('skipped'),
     failures: all.flatMap(({ failures }) => failures),
     files: all.flatMap(({ files = [] }) => files),
+    overBudget: all.flatMap(({ overBudget = [] }) => overBudget),
   };
 }
 
-/** Returns one line for each of the ten slowest files. */
+/** Returns one line for each of the ten slowest files or tests. */
 export function formatSlowest(files) {
   return files
     .toSorted((a, b) => b.durationMs - a.durationMs)

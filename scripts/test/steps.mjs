@@ -45,6 +45,10 @@ export function reportAndExit(results, note) {
   const totalMs = results.reduce((sum, { durationMs }) => sum + durationMs, 0);
   say(formatRow('total', totalMs));
   if (total.files.length > 0) say(`\nSlowest files:\n${formatSlowest(total.files)}`);
+  if (total.overBudget.length > 0) {
+    say(`\nOver the budget of a fast test (${total.overBudget.length}). Tag them as slow, or sample their cases:`);
+    say(formatSlowest(total.overBudget));
+  }
   if (total.failures.length > 0) say(`\nFailed:\n${total.failures.map((line) => `  ${line}`).join('\n')}`);
   if (note) say(`\n${note}`);
   // Exits explicitly, because a leaked browser handle would keep the process alive; but only after a pipe has drained.

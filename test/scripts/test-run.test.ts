@@ -28,3 +28,16 @@ test('counts a slow test as skipped only if the run includes slow tests', () => 
   expect(countResults(files, false)).toMatchObject({ passed: 1, skipped: 1 });
   expect(countResults(files, true)).toMatchObject({ passed: 1, skipped: 2 });
 });
+
+test('lists the tests that exceed their budget, and fails none of them', () => {
+  const assertionResults = [
+    { status: 'passed', tags: [], fullName: 'short', duration: 1000 },
+    { status: 'passed', tags: [], fullName: 'long', duration: 1001 },
+  ];
+  const files = [{ name: 'a.test.ts', status: 'passed', assertionResults }];
+  expect(countResults(files, false, 1000)).toMatchObject({
+    failed: 0,
+    overBudget: [{ path: 'a.test.ts › long', durationMs: 1001 }],
+  });
+  expect(countResults(files, true).overBudget).toEqual([]);
+});
