@@ -1,24 +1,25 @@
 /** Copies a bundled scenario into the workspace with its narration and its expectations, so that a teacher can edit those. */
-import { Uri } from 'vscode';
+import type { Uri } from 'vscode';
+import { MODELS } from '../../models/registry';
+import { copyText } from '../../scenario/edit/copy-text';
+import { openDraft } from '../../scenario/edit/draft';
 import { isBundled } from '../bundled-files';
-import { exists, nameOf, readText } from '../files';
-import { freeName } from '../free-name';
+import { loadScenarioFiles } from '../code/protocol-files';
+import { nameOf, readText } from '../files';
 import type { Host } from '../host';
 import { closeSource } from '../open';
-import { writeVerified } from '../write-file';
 import { copyReaderNotes } from './copy-reader-notes';
 import { areSiblings, createScenario } from './create-scenario';
-import { currentText, loadExtendedFiles, mayExtend } from './extended-files';
-import { isNamedByNotes } from './notes-files';
+import { currentText } from './extended-files';
 
-/** Copies the file, the files it extends and the user's notes, and opens the copy's text beside its diagram. */
+/** Writes one file, copies the user's notes, and opens the copy's text beside its diagram. */
 export async function copyWithTexts(host: Host, source: Uri): Promise<Uri | undefined> {
   // Prefer the editor's text, which may be unsaved.
   const text = (await currentText(source)) ?? (await readText(source));
   const copy = await createScenario(host, {
     name: nameOf(source),
     origin: source,
-    text: (target) => (areSiblings(source, target) ? text : withBase(source, text, Uri.joinPath(target, '..'))),
+    text: (target) => (areSiblings(source, target) ? text : withBases(source, text)),
     onWritten: (target) => copyReaderNotes(host, source, target),
     showsText: true,
   });
@@ -27,20 +28,8 @@ export async function copyWithTexts(host: Host, source: Uri): Promise<Uri | unde
   return copy;
 }
 
-/**
- * Copies the extended files into the folder, renaming them on a conflict, and returns the text with `extend` updated.
- */
-async function withBase(source: Uri, text: string, folder: Uri): Promise<string> {
-  const [base] = (mayExtend(text) ? await loadExtendedFiles(source, text) : undefined)?.uris ?? [];
-  const content = base && (await currentText(base));
-  if (base === undefined || content === undefined) return text;
-  const baseText = await withBase(base, content, folder);
-  const isTaken = async (name: string): Promise<boolean> => {
-    const uri = Uri.joinPath(folder, name);
-    return (await exists(uri)) ? (await currentText(uri)) !== baseText : isNamedByNotes(uri);
-  };
-  const name = await freeName(nameOf(base), isTaken);
-  if (!(await exists(Uri.joinPath(folder, name)))) await writeVerified(Uri.joinPath(folder, name), baseText);
-  const { withExtendPath: extending } = await import('../../scenario/parse/extend');
-  return extending(text, name);
+/** Merges the extended files into the text. An invalid text stays as it is, and its copy reports the errors. */
+async function withBases(source: Uri, text: string): Promise<string> {
+  const opened = openDraft(text, MODELS, (await loadScenarioFiles(source, text, currentText))?.files);
+  return opened.ok ? copyText(opened.draft) : text;
 }

@@ -14,7 +14,6 @@ import type { NotesEvidence } from '../../base/files/moved-file';
 import { baseName, resolvePath } from '../../base/files/relative-path';
 import { nearest } from '../../base/wording/suggest';
 import { basePaths, bundledIdOf, isBaseName, movedBase, withExtension, withoutExtension } from './base-path';
-import { SILENT } from './report';
 import type { Report } from './report';
 import type { Span } from '../scenario';
 import { entryAt, readYaml, abbreviate } from './yaml-tree';
@@ -100,13 +99,6 @@ export function pathFrom(currentPath: string, target: string): string {
   let common = 0;
   while (common < from.length && common < to.length - 1 && from[common] === to[common]) common++;
   return [...from.slice(common).map(() => '..'), ...to.slice(common)].join('/');
-}
-
-/** Returns the text with its `extend` path replaced. */
-export function withExtendPath(text: string, path: string): string {
-  const value = entryAt(readYaml(text, SILENT).root, 'extend')?.value;
-  if (value?.kind !== 'scalar' || value.value === path) return text;
-  return `${text.slice(0, value.span.start)}${/^[\w./-]+$/.test(path) ? path : JSON.stringify(path)}${text.slice(value.span.end)}`;
 }
 
 interface MergedLayers {

@@ -192,9 +192,8 @@ function saveAs(reader: Reader): Promise<void> {
 function create(weight: number, applies: Action['applies'], command: string, argument?: string): Action {
   const run: Action['run'] = (reader, _, failure) => {
     const source = command === 'copyWithTexts' ? reader.uri.path : undefined;
-    // A copy also gets the file that it extends.
     const execute = (): unknown => reader.window.execute(`faultline.${command}`, argument);
-    return reader.act({ creates: source ? 2 : 1, failure }, execute, (created) => {
+    return reader.act({ creates: 1, failure }, execute, (created) => {
       if (reader.window.disk.failed.length > 0) return;
       if (command !== 'findFailure') expect(created, 'the new scenario').toBeDefined();
       if (created === undefined) return;

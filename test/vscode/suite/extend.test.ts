@@ -167,7 +167,7 @@ test('uses the base file for completion, links and definitions', async () => {
   assertEqual(definition?.uri.path, inWorkspace('extending/named.scenario.yaml').path);
 });
 
-test('copies the base file together with a variant', async () => {
+test('copies a variant and its base as one file', async () => {
   for (const name of ['reply-lost', 'reply-lost-with-key']) await removeFile(`${name}.scenario.yaml`);
   const source = bundled('scenarios/ch8/reply-lost-with-key.scenario.yaml');
   const api = await extensionApi();
@@ -177,11 +177,9 @@ test('copies the base file together with a variant', async () => {
   const copy = inWorkspace('reply-lost-with-key.scenario.yaml');
   await stepOf(copy, (step) => step !== undefined);
   assertEqual((await api.runOf(copy))?.hash, run?.hash, 'hash of the copy');
-  const base = await vscode.workspace.openTextDocument(inWorkspace('reply-lost.scenario.yaml'));
-  assertEqual(
-    base.getText(),
-    (await vscode.workspace.openTextDocument(bundled('scenarios/ch8/reply-lost.scenario.yaml'))).getText(),
-  );
+  const text = (await vscode.workspace.openTextDocument(copy)).getText();
+  assert(/^nodes:/m.test(text) && !/^extend:/m.test(text), text);
+  assertEqual((await vscode.workspace.findFiles('reply-lost.scenario.yaml')).length, 0, 'copies of the base');
   await closeAll();
   for (const name of ['reply-lost', 'reply-lost-with-key']) await removeFile(`${name}.scenario.yaml`);
 });
