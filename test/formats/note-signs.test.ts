@@ -195,6 +195,9 @@ test.each(['paused', 'paused for 40 s'])('messages wait for a node that is %s un
 test.each([
   ['paused 50s', 'paused for 50s'],
   ['GC pause (50 s), no heartbeat', 'paused for 50 s, no heartbeat'],
+  ['GC pause starts (15 s)', 'paused for 15 s'],
+  ['начало паузы', 'paused'],
+  ['network partition starts: a | b', 'network partition: a | b'],
   ['пауза 50 с', 'paused for 50 с'],
   ['crashes', 'crashed'],
   ['violation: paid twice', '[violation] paid twice'],
@@ -207,6 +210,25 @@ test.each([
   expect([hint, others]).toMatchObject([{ severity: 'hint', line: 5, suggestion }, []]);
   const fixed = mermaid(line.slice(0, hint!.column - 1) + suggestion + line.slice(hint!.endColumn - 1));
   expect([fixed.problems, kindOf(fixed.trace, 0) === 'note']).toEqual([[], false]);
+});
+
+test.each([
+  [['Note over a: paused for 15 s', 'b-->>a: x'], 'wakes up', 'resumed'],
+  [['Note left of a: paused for 15 s'], 'GC pause ends', 'resumed'],
+  [['Note over a: GC pause starts (15 s)', 'b->>c: x'], 'просыпается', 'resumed'],
+  [['Note over a: crashed', 'b-xa: x'], 'recovers after 5 s', 'restarted after 5 s'],
+  [['Note over a: crashed for 5 s'], 'is back, with an empty cache', 'restarted, with an empty cache'],
+  [['Note over a: crashed'], 'снова работает', 'restarted'],
+  [['Note over a,b: network partition'], 'the network recovers', 'partition healed'],
+  [[], 'wakes up', undefined],
+  [['Note over b: paused'], 'wakes up', undefined],
+  [['Note over a: crashed'], 'recovers the log', undefined],
+  [['Note over a: paused', 'Note over a: resumed'], 'wakes up', undefined],
+  [['Note over a: paused for 15 s', 'a-->>+b: x'], 'wakes up', undefined],
+  [['Note over a: crashed for 5 s', 'b->>a: x'], 'recovers', undefined],
+])('after %j, the note “%s” has the fix %s', (before, text, suggestion) => {
+  const { problems } = mermaid(...before, `Note over a: ${text}`);
+  expect(problems.find(({ line }) => line === 5 + before.length)?.suggestion).toBe(suggestion);
 });
 
 test.each(['crash report is sent', 'pause the rollout', 'partition key', 'downloads 5 files', 'clock skew', 'paused'])(
