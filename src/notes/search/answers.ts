@@ -1,7 +1,8 @@
 /** The sections of the chapter notes that “Open Scenario…” lists among its scenarios. */
 import type { Gallery, GalleryScenario } from '../course/gallery';
 import type { NoteSection } from './note-sections';
-import { contentStems } from './vocabulary';
+import type { NoteHit } from './notes';
+import { asksToWeigh, contentStems } from './vocabulary';
 
 export interface Answer {
   readonly section: NoteSection;
@@ -14,8 +15,9 @@ export interface Answer {
 const LEADING = { scenarios: 3, answers: 3 } as const;
 const MAX_ANSWERS = 8;
 
-/** Returns the answers of the sections, which are ranked. A page's title section is omitted if a section has its heading. */
-export function answersOf(gallery: Gallery, sections: readonly NoteSection[]): Answer[] {
+/** Returns the answers among the ranked hits. A page's title section is omitted if a section has its heading. */
+export function answersOf(gallery: Gallery, hits: readonly Omit<NoteHit, 'excerpt'>[]): Answer[] {
+  const sections = hits.flatMap(({ section, hasSubject }) => (hasSubject ? section : []));
   const isRepeated = ({ see, title }: NoteSection): boolean =>
     sections.some((other) => other.title === title && other.see.startsWith(`${see}#`));
   return sections
@@ -29,8 +31,8 @@ export function answersOf(gallery: Gallery, sections: readonly NoteSection[]): A
 }
 
 /**
- * Merges two rankings, so that the best rows of both are in view. A section is first if its heading has more words of the
- * query than the names of the best scenario: it then addresses the question, such as a difference or a cost.
+ * Merges two rankings, so that the best rows of both are in view. A section is first if the query asks for a difference or
+ * a cost, which no single run shows, or if its heading has more words of the query than the names of the best scenario.
  */
 export function mergeAnswers<T>(
   query: string,
@@ -40,8 +42,13 @@ export function mergeAnswers<T>(
 ): (T | Answer)[] {
   const words = new Set(contentStems(query));
   const sharedWords = (text: string): number => new Set(contentStems(text).filter((stem) => words.has(stem))).size;
-  const toBeat = scenarios[0] === undefined ? 0 : sharedWords(namesOf(scenarios[0]));
-  const first = answers.slice(0, LEADING.answers).filter(({ section }) => sharedWords(section.title) > toBeat);
+  const names = scenarios[0] === undefined ? '' : namesOf(scenarios[0]);
+  const isTerm = names.toLowerCase().includes(query.trim().toLowerCase());
+  const toBeat = asksToWeigh(query) && !isTerm ? -1 : sharedWords(names);
+  const first = answers
+    .slice(0, LEADING.answers)
+    .filter(({ section }) => sharedWords(section.title) > toBeat)
+    .sort((one, other) => sharedWords(other.section.title) - sharedWords(one.section.title));
   const others = answers.filter((answer) => answer !== first[0]);
   const inView = LEADING.answers - Math.min(first.length, 1);
   return [

@@ -15,6 +15,8 @@ export interface NoteHit {
   readonly section: NoteSection;
   /** The text around the first match, or the start of the section. */
   readonly excerpt: string;
+  /** Whether the section has most of the words that name the subject of the query. */
+  readonly hasSubject: boolean;
 }
 
 const MAX_HITS = 60;
@@ -40,10 +42,14 @@ export function createNoteSearch(sections: readonly NoteSection[], gallery: Gall
   );
   return (query) =>
     query.trim() === ''
-      ? sections.map((section) => ({ section, excerpt: excerptAt(section.text, 0) }))
+      ? sections.map((section) => ({ section, excerpt: excerptAt(section.text, 0), hasSubject: true }))
       : search(query)
           .slice(0, MAX_HITS)
-          .map(({ item, stems }) => ({ section: item, excerpt: excerptAt(item.text, firstMatchIn(item.text, stems)) }));
+          .map(({ item, stems, hasSubject }) => ({
+            section: item,
+            hasSubject,
+            excerpt: excerptAt(item.text, firstMatchIn(item.text, stems)),
+          }));
 }
 
 /** Returns the section that explains the scenario of a figure, as `chapter/page#heading`. */

@@ -8,6 +8,7 @@ import MiniSearch from 'minisearch';
 import { memoize } from '../../base/structures/memoize';
 import { Lexicon } from './query';
 import type { QueryWord } from './query';
+import { subjectOfQuery } from './vocabulary';
 import { keywordsOf, stem } from './words';
 
 export interface SearchEntry<T> {
@@ -28,6 +29,8 @@ export interface SearchHit<T> {
   readonly score: number;
   /** Whether the title and the names contain every word of the query. */
   readonly isNamed: boolean;
+  /** Whether the entry has most of the words that name the subject of the query. */
+  readonly hasSubject: boolean;
   /** The stems that matched, for choosing an excerpt. */
   readonly stems: readonly string[];
 }
@@ -87,6 +90,7 @@ export function createSearch<T>(entries: readonly SearchEntry<T>[], { isStrict =
   let isFirstQuery = true;
   return (query) => {
     const words = lexicon.parse(query);
+    const subject = lexicon.parse(subjectOfQuery(query));
     const queried = words.flatMap(({ stems }) => stems);
     // A command has only one query, and an index of its stems gives the same scores in much less time.
     const index = isFirstQuery ? indexOf((each) => queried.includes(each)) : (wholeIndex ??= indexOf(() => true));
@@ -99,12 +103,19 @@ export function createSearch<T>(entries: readonly SearchEntry<T>[], { isStrict =
         const isNamed = words.every(({ stems }) =>
           stems.some((each) => terms.includes(each) && match[each]!.some((field) => field !== 'text')),
         );
-        return [{ id: id as number, isNamed, terms, bm25, score: wordScore(words, match) + byName }];
+        const hasSubject = isNamed || hasMostWords(subject, match);
+        return [{ id: id as number, isNamed, hasSubject, terms, bm25, score: wordScore(words, match) + byName }];
       })
       .sort((a, b) => b.score - a.score || b.bm25 - a.bm25 || a.id - b.id);
     return hits
       .filter(({ score }) => score >= hits[0]!.score * MIN_RELATIVE_SCORE)
-      .map(({ id, score, isNamed, terms }) => ({ item: entries[id]!.item, score, isNamed, stems: terms }));
+      .map(({ id, score, isNamed, hasSubject, terms }) => ({
+        item: entries[id]!.item,
+        score,
+        isNamed,
+        hasSubject,
+        stems: terms,
+      }));
   };
 }
 

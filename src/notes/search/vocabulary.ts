@@ -1,6 +1,6 @@
 /** Reduces questions and bundled texts to common stems, so that “the master dies” finds “the leader crashes”. */
 import { memoize } from '../../base/structures/memoize';
-import { keywordsOf, stem } from './words';
+import { keywordsOf, splitWords, stem } from './words';
 
 /** Words that say nothing about the subject of a question. */
 const FILLERS = new Set(
@@ -14,6 +14,15 @@ const FILLERS = new Set(
   мой мы надо но нужен нужна нужно нужны он она они почему произойдет происходит работает так такой то хотя чем я`.split(
     /\s+/,
   ),
+);
+
+/** The words with which a question asks for a difference or a cost. */
+const WEIGHING_STEMS = new Set(
+  `vs versus differ difference different compare comparison better worse faster slower cost pay price downside drawback
+  advantage disadvantage tradeoff pros cons отличается отличие разница сравнение лучше хуже быстрее медленнее цена
+  стоит недостатки преимущества плюсы минусы`
+    .split(/\s+/)
+    .map(stem),
 );
 
 /**
@@ -143,6 +152,18 @@ export function contentStems(text: string): string[] {
   return keywordsOf(PHRASES.reduce((result, [phrase, word]) => result.replace(phrase, word), text))
     .filter((word) => !FILLERS.has(word) && !/^\d+(?:m?s)?$/.test(word))
     .map((word) => common.get(cachedStem(word)) ?? cachedStem(word));
+}
+
+/** Whether a query asks for a difference or a cost. “Compare-and-set” is a term. */
+export function asksToWeigh(query: string): boolean {
+  return splitWords(query.replace(/compare.and.\w+/i, '')).some((word) => WEIGHING_STEMS.has(cachedStem(word)));
+}
+
+/** Returns the words of a query that name its subject. */
+export function subjectOfQuery(query: string): string {
+  return keywordsOf(query)
+    .filter((word) => !FILLERS.has(word) && !WEIGHING_STEMS.has(cachedStem(word)))
+    .join(' ');
 }
 
 function readSynonyms(): Map<string, string> {

@@ -17,9 +17,9 @@ export type SectionMerger = (query: string, rows: readonly Row[]) => Row[];
 export async function loadSectionMerger(host: Host): Promise<SectionMerger> {
   const [gallery, search] = await Promise.all([host.gallery(), loadBundledSearch(host)]);
   return (query, rows) => {
-    const sections = search(query).flatMap(({ section }) => (section.see.startsWith(GLOSSARY_PAGE) ? [] : section));
+    const hits = search(query).filter(({ section }) => !section.see.startsWith(GLOSSARY_PAGE));
     const namesOf = ({ label, description = '' }: Row): string => `${label} ${description}`;
-    const merged = mergeAnswers(query, rows, answersOf(gallery, sections), namesOf);
+    const merged = mergeAnswers(query, rows, answersOf(gallery, hits), namesOf);
     return merged.map((row) => ('section' in row ? sectionRow(row) : row));
   };
 }
