@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { lessonWindow } from './lesson-window';
 import { showSource } from './source-window';
-import { Range, Uri } from './walk/fake/values';
+import { Range, TabInputText, Uri } from './walk/fake/values';
 import { FOLDER } from './walk/fake/window';
 
 const REQUEST = '- { at: 0ms, client: alice, op: charge }';
@@ -100,3 +100,20 @@ describe('a text and its diagram', { tags: 'slow' }, () => {
     expect(editor.marked).toEqual(['shop-->>alice: Charged']);
   });
 });
+
+test.for([
+  ['pay.mmd', STORY, 'faultline.recording'],
+  ['mine.scenario.yaml', SCENARIO, 'faultline.scenario'],
+] as const)(
+  'the source of %s opens beside its diagram, although that group has its tab',
+  { tags: 'slow' },
+  async ([name, text, viewType]) => {
+    const { window, settled } = await lessonWindow('reply-lost');
+    const uri = Uri.file(`${FOLDER}/${name}`);
+    await settled(window.disk.write(uri, text));
+    await settled(window.tabs.open(new TabInputText(uri)));
+    await settled(window.execute('vscode.openWith', uri, viewType));
+    await settled(window.execute('faultline.openSource', uri));
+    expect(window.tabs.all.map(({ activeTab }) => activeTab?.input instanceof TabInputText)).toEqual([false, true]);
+  },
+);
