@@ -46,7 +46,6 @@ export function newScenarioText(original: Draft, { see, isOfModel = false }: Tem
   const setup = [
     'faultline: 1',
     `title: ${JSON.stringify(questionIn(query) ?? templateTitle(model))}`,
-    `about: ${JSON.stringify(model.summary)}`,
     `model: ${model.id} # “Show Protocol…” lists its parameters, operations and invariants.`,
     ...paramLines(root, scenario),
     ...nodeLines(root, scenario),

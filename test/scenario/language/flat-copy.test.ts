@@ -39,7 +39,7 @@ test.for(sampleOf(scenarios, 8))(
     expect(problems, text).toEqual([]);
     expect(behaviourOf(scenario!)).toEqual(behaviourOf(original));
     expect(text).not.toMatch(
-      /^(?:extend|verdict|controls|panels):|^ {2}- (?:violated|holds|event|not\w+):|\btext: .*\. /m,
+      /^(?:extend|about|verdict|controls|panels):|^ {2}- (?:violated|holds|event|not\w+):|\btext: .*\. /m,
     );
     expect(scenario!.title).not.toBe(original.title);
 

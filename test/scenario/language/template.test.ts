@@ -60,7 +60,7 @@ describe('a new scenario', () => {
       const run = runOf(text);
       const { world, about, verdict, expect: expectations, notes } = run.scenario;
       expect({ ...world, title: '' }).toEqual({ ...original.world, title: '', faults: [] });
-      expect([about, verdict, expectations, notes]).toEqual([world.model.summary, undefined, [], []]);
+      expect([about, verdict, expectations, notes]).toEqual([undefined, undefined, [], []]);
       expect(text.split('\n').length).toBeLessThan(50);
 
       const [ownFaults = ''] = /# Or uncomment.*\n(?: {2}# - .*\n)+/.exec(text) ?? [];
