@@ -29,6 +29,7 @@ export async function compileRemedyTables(paths) {
   const tables = {
     'src/scenario/generated/remedy-runs.json': byModel('remedyRuns'),
     'src/scenario/generated/bundled-verdicts.json': byModel('verdicts'),
+    'src/scenario/generated/bundled-texts.json': byModel('texts'),
     'src/scenario/generated/partial-remedies.json': byModel('partialRemedies'),
     'src/why/generated/original-causes.json': merged('causes'),
     'src/why/generated/remedy-fixes.json': merged('fixes'),

@@ -146,7 +146,9 @@ export function* runToLimit(spec: WorldSpec): Generator<void, RunToLimit | undef
   return { world, from, failsFromUs, pendingTimers };
 }
 
-function pendingTimersOf(world: WorldState): number[] {
+/** Returns the events that have set the timers which have not fired yet. */
+export function pendingTimersOf(run: World): number[] {
+  const world = run as WorldState;
   const entries = [...world.queue.entry.subarray(0, world.queue.size)];
   return entries.filter((entry) => kindOf(entry) === TIMER && isLive(world, entry)).map(refOf);
 }

@@ -216,6 +216,8 @@ export interface Scenario {
   readonly clockSpans?: readonly { readonly node: string; readonly span: Span }[];
   /** Source span of each workload item in `world`. */
   readonly workloadSpans: readonly Span[];
+  /** Source span of the value of `until`, if it is written. */
+  readonly untilSpan?: Span | undefined;
   readonly expect: readonly Expectation[];
   /** The clients of each user that has more than one. */
   readonly sessions?: Sessions;

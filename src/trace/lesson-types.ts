@@ -20,18 +20,20 @@ export interface EffectOrder {
   readonly unplaced: number;
 }
 
-/** What an author wrote about a run that now fails an expectation. */
+/** What an author wrote about another run than this one. */
 export interface OutdatedNarration {
   /** The title to show instead, which states no outcome. */
   readonly title: string;
   /** Whether the scenario's description is among the texts. */
   readonly hasAbout: boolean;
-  /** The written title, description and notes, in Markdown. */
+  /** The written title, description, notes and verdict, in Markdown. */
   readonly texts: readonly string[];
+  /** The words after “Outdated:”. */
+  readonly reason: string;
 }
 
 export interface Lesson {
-  /** Returns undefined while the run meets its expectations, and until it has finished. */
+  /** Returns undefined if all texts describe this run, and until it has finished. */
   outdatedNarration?(): OutdatedNarration | undefined;
   /** Returns the reason why the run does not show the verdict of its scenario. */
   hiddenVerdictReason?(): string | undefined;
@@ -43,6 +45,8 @@ export interface Lesson {
   missingWork?(invariants?: readonly string[]): readonly string[];
   /** Describes the violation of a cumulative invariant at the end of the run. */
   finalViolation?(invariant: string): string | undefined;
+  /** Returns the events that have set the timers which are due after `until`. */
+  pendingTimers?(): readonly number[];
   order?(): EffectOrder | undefined;
   recoveries?(): readonly Recovery[] | undefined;
   sentence(): Sentence | undefined;

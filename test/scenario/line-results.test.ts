@@ -24,7 +24,14 @@ function experiment(text: string, files?: Files) {
   const { trace, expectations } = runScenario(scenario);
   const results = lineResultsOf(scenario, { trace, outcomes: expectations });
   const hintAt = (span: Span) => results.find((each) => each.span === span)?.text;
-  return { scenario, trace, expectations, results, hintAt, hints: results.map((each) => each.text) };
+  return {
+    scenario,
+    trace,
+    expectations,
+    results,
+    hintAt,
+    hints: results.flatMap(({ span, text: hint }) => (span === scenario.untilSpan ? [] : hint)),
+  };
 }
 
 /** The invocations of an item. If the order does not identify them, the arguments do. */
@@ -62,6 +69,13 @@ function checkRequest(hint: string, invocations: readonly number[], item: Worklo
     expect(hint).toContain(String(result).slice(0, 15));
 }
 
+/** Expands `loses 2× Put, Get` to the sorted types of its three messages. */
+function typesAfter(verb: string, hint: string): string[] {
+  const [, list = 'no message'] = new RegExp(`${verb} (.*?)(?: at .*)?$`).exec(hint) ?? [];
+  const items = list === 'no message' ? [] : list.split(', ').map((item) => item.split('× ').reverse());
+  return items.flatMap(([type, count = '1']) => Array<string>(Number(count.replaceAll(',', ''))).fill(type!)).sort();
+}
+
 function checkFault(hint: string, fault: FaultSpec, scenario: Scenario, trace: Trace): void {
   const { faults } = scenario.world;
   if (hint.startsWith('no effect')) {
@@ -69,19 +83,14 @@ function checkFault(hint: string, fault: FaultSpec, scenario: Scenario, trace: T
     return expect(observed(runUnjudged(without).trace)).toEqual(observed(trace));
   }
   const events = faultEvents(fault, faults, trace);
-  const named = (sends: readonly number[]): string =>
-    sends.length === 0
-      ? 'no message'
-      : sends.length === 1
-        ? labelOf(trace, sends[0]!)
-        : `${sends.length.toLocaleString('en')} messages`;
-  if (events.length === 1 && !hint.includes('messages')) expect(hint).toContain(formatMoment(trace.t[events[0]!]!));
-  if (fault.kind === 'lose' && events.length > 0) expect(hint).toContain(`loses ${named(events)}`);
+  const typesOf = (messages: readonly number[]): string[] => messages.map((each) => labelOf(trace, each)).sort();
+  if (events.length === 1 && !/×|, /.test(hint)) expect(hint).toContain(formatMoment(trace.t[events[0]!]!));
+  if (fault.kind === 'lose' && events.length > 0) expect(typesAfter('loses', hint)).toEqual(typesOf(events));
   if (fault.kind === 'pause' && faults.filter(({ kind }) => kind === 'pause').length === 1) {
     const held = matches(trace, { kind: 'deliver', node: fault.node }).filter(
       (event) => 'arrived' in trace.detail(event),
     );
-    expect(hint.split('; delays ')[1] ?? 'no message').toBe(named(held));
+    expect(typesAfter('delays', hint)).toEqual(typesOf(held));
   }
   // The oracle blames one fault for each loss, so it cannot check two overlapping partitions.
   if (
@@ -98,7 +107,7 @@ function checkFault(hint: string, fault: FaultSpec, scenario: Scenario, trace: T
           : matches(trace, { kind: 'crash', node: nodeOf(trace, victim) }).findLast((each) => each < event);
       return crash !== undefined && causingFault(trace, crash, faults) === faults.indexOf(fault);
     });
-    expect(hint).toContain(`loses ${named(lost)}`);
+    expect(typesAfter('loses', hint)).toEqual(typesOf(lost));
   }
 }
 
@@ -118,7 +127,7 @@ test.for(
   const { world, workloadSpans, faultSpans } = scenario;
   const isOwn = ({ start }: Span): boolean => start < text.length;
   const spans = [...workloadSpans, ...faultSpans, ...scenario.expect.map(({ span }) => span)];
-  expect(results.map(({ span }) => span)).toEqual(spans.filter(isOwn));
+  expect(results.map(({ span }) => span).filter((span) => span !== scenario.untilSpan)).toEqual(spans.filter(isOwn));
   for (const [index, item] of world.workload.entries()) {
     const invocations = invocationsOf(index, world.workload, trace);
     if (isOwn(workloadSpans[index]!) && invocations)
@@ -150,7 +159,8 @@ describe('a fault', () => {
     ['{ delay: { type: Put, to: r3, by: 100ms } }', 'delays Put until 110 ms'],
     ['{ delay: { type: Put, to: r3, by: 5s } }', 'matches Put; no arrival'],
     ['{ duplicate: { type: Put, to: r3, after: 7ms } }', 'duplicates Put at 17 ms'],
-    ['{ crash: { node: r3, at: 5ms } }', 'crashes at 5 ms; loses 2 messages'],
+    ['{ crash: { node: r3, at: 5ms } }', 'crashes at 5 ms; loses Put, Get'],
+    ['{ lose: { type: Put } }', 'loses 3× Put'],
     ['{ crash: { node: r3, at: 5ms, restart: 20ms } }', 'crashes at 5 ms; loses Put'],
     ['{ crash: { node: r3, at: 2s } }', 'no effect: it does not start in this run'],
     ['{ crash: { node: r3, after: { kind: deliver, type: Put, nth: 2 } } }', 'no effect: its event does not occur'],
@@ -183,6 +193,13 @@ describe('a request', () => {
     expect(hints.slice(2, 4)).toEqual(['returns “pasta” at 220 ms', 'returns nothing at 21 ms']);
   });
 
+  test('has a value that uses the 43 characters of a hint, and the whole reason of a failure', () => {
+    expect(experiment(quorum('', 'x'.repeat(60))).hints[1]).toMatch(/^(?=.{43}$)returns “x+…” at 70 ms$/);
+    const { text, files } = bundledFiles('.scenario.yaml').find(({ path }) => idOf(path) === 'isolation-write-skew')!;
+    const { hints } = experiment(text.replace(/(?<=isolation|level): snapshot/, ': 2pl'), files);
+    expect(hints).toContain('fails at 90 ms: the transaction is aborted');
+  });
+
   test('of a crashed client is not invoked', () => {
     expect(experiment(quorum('{ crash: { node: bob, at: 1ms } }')).hints[1]).toBe('not invoked at 50 ms');
   });
@@ -190,6 +207,28 @@ describe('a request', () => {
   test('has a value with markup, a line break or a direction mark as text on one line', () => {
     expect(experiment(quorum('', '[a](b)\n\u202e$(x)')).hints[1]).toBe('returns “[a](b)\\n\\u202e$(x)” at 70 ms');
   });
+});
+
+describe('until', () => {
+  const hintOf = (text: string) => {
+    const { scenario, hintAt } = experiment(text);
+    return hintAt(scenario.untilSpan!);
+  };
+  const retry = (until: string) => `faultline: 1
+model: request-reply
+params: { timeout: 100ms, retries: 1, work: 20ms }
+workload: [{ at: 0ms, client: alice, op: charge }]
+faults: [{ lose: { type: Reply, nth: 1 } }]
+until: ${until}
+`;
+
+  test.for([
+    ['5ms', 'still pending: 1 message, 1 timer'],
+    ['15ms', 'still pending: 2 timers'],
+    ['90ms', 'still pending: 1 timer'],
+    // The response has cancelled the timeout of the retry.
+    ['150ms', undefined],
+  ] as const)('%s has the hint %s', ([until, expected]) => expect(hintOf(retry(until))).toBe(expected));
 });
 
 describe('the lines and the events', () => {

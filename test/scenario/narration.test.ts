@@ -1,6 +1,6 @@
 /** The sentences of a scenario are shown only over a run that meets its expectations. */
 import { expect, test } from 'vitest';
-import { runLive } from '../../src/host/scenario/run/scenario-run';
+import { problemsOf, runLive } from '../../src/host/scenario/run/scenario-run';
 import { MODELS } from '../../src/models/registry';
 import { pinNotes } from '../../src/notes/user/pins';
 import { asChangedRun } from '../../src/scenario/changed-run';
@@ -15,12 +15,8 @@ const ABOUT = 'The shop cannot recognize a retry.';
 const NARRATION = 'alice will pay again.';
 const REMARK = 'Is this our bug?';
 
-function scenarioWith(
-  idempotencyKey: boolean,
-  expectation = 'violated: charged-at-most-once',
-  title = TITLE,
-): Scenario {
-  const text = `faultline: 1
+function textWith(idempotencyKey: boolean, expectation = 'violated: charged-at-most-once', title = TITLE): string {
+  return `faultline: 1
 title: ${title}
 about: ${ABOUT}
 model: request-reply
@@ -34,7 +30,10 @@ notes:
   - { at: { kind: lose }, text: ${NARRATION}, see: "ch8/unreliable-networks#lost-reply", highlight: { phrase: again } }
   - { at: { kind: lose }, text: "${REMARK}", author: anna }
 `;
-  return parseScenario(text, MODELS).scenario!;
+}
+
+function scenarioWith(...options: Parameters<typeof textWith>): Scenario {
+  return parseScenario(textWith(...options), MODELS).scenario!;
 }
 
 function shownTexts(scenario: Scenario): (string | undefined)[] {
@@ -72,6 +71,20 @@ test('a question and the title of a what-if stay, because they state no outcome'
   );
   const whatIf = asChangedRun(scenarioWith(true), 'a change');
   expect(shownTexts(whatIf)[0]).toBe(whatIf.title);
+});
+
+test.for([
+  ['holds: charged-at-most-once', [['warning', 10, 'unmet-expectation']]],
+  ['violated: charged-at-most-once', []],
+  ['rate: { holds: charged-at-most-once, runs: 10, from: 0.5 }', []],
+] as const)('the editor warns on the line of an expectation only if the run fails it: %s', async ([item, expected]) => {
+  const text = textWith(false, item);
+  const scenario = parseScenario(text, MODELS).scenario!;
+  const writability = { readOnly: false, bundled: false };
+  const finished = (await runLive(scenario, writability, { isCancellationRequested: false }, () => {}))!;
+  expect(problemsOf(finished, scenario, text).map(({ severity, line, code }) => [severity, line, code])).toEqual(
+    expected,
+  );
 });
 
 test('the editor gets the outdated texts for its fold', async () => {

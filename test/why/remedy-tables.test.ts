@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { MODELS } from '../../src/models/registry';
 import { isOnPath } from '../../src/notes/course/paths';
 import { ruleFor } from '../../src/notes/user/event-rule';
+import texts from '../../src/scenario/generated/bundled-texts.json';
 import verdicts from '../../src/scenario/generated/bundled-verdicts.json';
 import partialRemedies from '../../src/scenario/generated/partial-remedies.json';
 import remedyRuns from '../../src/scenario/generated/remedy-runs.json';
@@ -45,6 +46,7 @@ test('the cache and the stubs of the build change no table', () => {
   });
   expect(remedyRuns).toEqual(Object.fromEntries(results.map((each) => [each.id, each.remedyRuns])));
   expect(verdicts).toEqual(Object.fromEntries(results.map((each) => [each.id, each.verdicts])));
+  expect(texts).toEqual(Object.fromEntries(results.map((each) => [each.id, each.texts])));
   expect(partialRemedies).toEqual(Object.fromEntries(results.map((each) => [each.id, each.partialRemedies])));
   expect(causes).toEqual(Object.assign({}, ...results.map((each) => each.causes)));
   expect(fixes).toEqual(Object.assign({}, ...results.map((each) => each.fixes)));

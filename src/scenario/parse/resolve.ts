@@ -60,6 +60,7 @@ export function resolve(value: ScenarioValue, root: Tree, model: Model, nodes: R
     world,
     faultSpans: world.faults.map((_, i) => spanOf(root, 'faults', i)),
     workloadSpans: world.workload.map((_, i) => spanOf(root, 'workload', i)),
+    untilSpan: valueAt(root, 'until')?.span,
     expect,
     ...(verdict && { verdict: verdictOf(verdict, valueAt(root, 'verdict') ?? root, world, expect) }),
     ...(verdict !== value.verdict && { staleVerdictSpan: (valueAt(valueAt(root, 'verdict'), 'setup') ?? root).span }),

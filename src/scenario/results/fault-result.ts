@@ -1,5 +1,5 @@
 /** Words what a fault has hit, for its inlay hint. */
-import { groupedCountText } from '../../base/wording/count';
+import { grouped } from '../../base/wording/count';
 import { formatMoment } from '../../base/wording/time';
 import type { FaultSpec } from '../../kernel/api/spec';
 import { KIND, labelOf } from '../../trace/trace';
@@ -73,9 +73,13 @@ function powerCutResult(start: number, trace: Trace): FaultResult {
   return { hit: `hits unsynced writes ${firstTimeText(losses, trace)}` };
 }
 
+/** Example: `3× Yes, Ack`. The types explain a count that is higher than that of the arrows, which omit repetitions. */
 function messagesText(sends: readonly number[], trace: Trace): string {
   if (sends.length === 0) return 'no message';
-  return sends.length === 1 ? labelOf(trace, sends[0]!) : groupedCountText(sends.length, 'message');
+  const counts = new Map<string, number>();
+  for (const type of sends.map((send) => labelOf(trace, send))) counts.set(type, (counts.get(type) ?? 0) + 1);
+  const byCount = [...counts].sort(([, one], [, other]) => other - one);
+  return byCount.map(([type, count]) => (count === 1 ? type : `${grouped(count)}× ${type}`)).join(', ');
 }
 
 function firstTimeText(events: readonly number[], { t }: Trace, preposition = 'at'): string {

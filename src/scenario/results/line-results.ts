@@ -1,4 +1,4 @@
-/** The result of each request, fault and expectation that a scenario's own text has. */
+/** The result of each request, fault and expectation that a scenario's own text has, and of its `until`. */
 import { isolateRtl } from '../../base/wording/bidi';
 import { oneLine } from '../../base/wording/text';
 import { eventCaption } from '../../trace/labels/caption';
@@ -11,6 +11,7 @@ import type { Scenario, Span } from '../scenario';
 import { endsOfHits, runEntriesOf } from './entry-events';
 import { faultResultOf } from './fault-result';
 import { requestResultText } from './request-result';
+import { untilResultOf } from './until-result';
 
 export interface LineResult {
   readonly span: Span;
@@ -32,7 +33,7 @@ const MAX_DETAILS = 5;
 
 /** `trace` must be a finished run of the scenario. */
 export function lineResultsOf(scenario: Scenario, { trace, outcomes, hasError = false }: JudgedTrace): LineResult[] {
-  const { world, workloadSpans, faultSpans, expect, extended = [] } = scenario;
+  const { world, workloadSpans, faultSpans, untilSpan, expect, extended = [] } = scenario;
   const { entries } = runEntriesOf(world, trace);
   // An entry may act after the limit or the error, so such a run proves no lack of an effect.
   const isCutShort = hasError || reachesLimit(trace);
@@ -56,5 +57,7 @@ export function lineResultsOf(scenario: Scenario, { trace, outcomes, hasError = 
   const expectations = outcomes.flatMap((outcome, index) =>
     hasError ? [] : resultOf(expect[index]!.span, outcomeTitle(outcome), []),
   );
-  return [...requests, ...faults, ...expectations];
+  const pending = isCutShort ? undefined : untilResultOf(trace);
+  const until = untilSpan && pending ? resultOf(untilSpan, pending.text, pending.events) : [];
+  return [...until, ...requests, ...faults, ...expectations];
 }

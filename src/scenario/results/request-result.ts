@@ -7,7 +7,9 @@ import type { EventDetails, Trace } from '../../trace/trace';
 import type { EntryEvents } from './entry-events';
 
 /** VS Code truncates the hints of a line at 43 characters by default, and the time must stay visible. */
-const MAX_VALUE_CHARS = 20;
+const MAX_HINT_CHARS = 43;
+/** The reason of a failure follows its time, and the tooltip shows what VS Code truncates. */
+const MAX_REASON_CHARS = 200;
 
 /** Returns undefined if the item was never due. */
 export function requestResultText(item: WorkloadItem, events: EntryEvents, trace: Trace): string | undefined {
@@ -23,12 +25,11 @@ function returnText(returned: number, trace: Trace): string {
   const { status, result } = trace.detail(returned) as EventDetails['return'];
   const at = `at ${formatMoment(trace.t[returned]!)}`;
   if (status === 'unknown') return `outcome unknown ${at}`;
-  const value =
-    typeof result === 'string'
-      ? `“${proseValue(result, '', MAX_VALUE_CHARS)}”`
-      : proseValue(result, '', MAX_VALUE_CHARS);
-  if (status === 'ok') return result === undefined ? `succeeds ${at}` : `returns ${value} ${at}`;
-  return result === undefined || result === null ? `fails ${at}` : `fails ${at}: ${value}`;
+  if (status === 'fail')
+    return (result ?? null) === null ? `fails ${at}` : `fails ${at}: ${proseValue(result, '', MAX_REASON_CHARS)}`;
+  if (result === undefined) return `succeeds ${at}`;
+  const withValue = (value: string): string => `returns ${typeof result === 'string' ? `“${value}”` : value} ${at}`;
+  return withValue(proseValue(result, '', MAX_HINT_CHARS - withValue('').length));
 }
 
 /** Example: `18 ok, 2 failed; last at 1.2 s`. */

@@ -1,6 +1,6 @@
 /** Derives the lesson of a scenario from its run, on first use after the run has finished. */
 import { runToEnd } from '../../base/job';
-import { MAX_CONTINUED_EVENTS } from '../../kernel/longer-run';
+import { MAX_CONTINUED_EVENTS, pendingTimersOf } from '../../kernel/longer-run';
 import { worldView } from '../../kernel/world';
 import type { World } from '../../kernel/world';
 import { eventCaption } from '../../trace/labels/caption';
@@ -9,7 +9,8 @@ import type { OutdatedNarration } from '../../trace/lesson-types';
 import type { PanelsData } from '../../trace/panels';
 import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
-import { narrationOf } from '../narration';
+import { describesOtherSetup, frameTexts } from '../bundled-texts';
+import { narrationOfOtherSetup, refutedNarration } from '../narration';
 import { readChart } from '../panels/chart';
 import { readFrames } from '../panels/frames';
 import { readRuns } from '../panels/runs';
@@ -46,16 +47,17 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
     hasChecked,
     missingWork: (invariants) => missingWorkOf(world, invariants),
     finalViolation,
+    pendingTimers: () => (world.over?.reason === 'until' ? pendingTimersOf(world) : []),
     hiddenVerdictReason,
     failsExpectation,
     outdatedNarration: onceOver(readOutdatedNarration),
   };
 
   function readOutdatedNarration(trace: Trace): OutdatedNarration | undefined {
-    const narration = expect.length === 0 ? undefined : narrationOf(scenario);
+    const narration = expect.length === 0 ? undefined : refutedNarration(scenario);
     const placed = narration && placement();
-    if (narration === undefined || (placed !== undefined && 'event' in placed)) return undefined;
-    return refutesExpectation(expect, world, trace) ? narration : undefined;
+    const mayBeRefuted = narration !== undefined && (placed === undefined || 'reason' in placed);
+    return mayBeRefuted && refutesExpectation(expect, world, trace) ? narration : narrationOfOtherSetup(scenario);
   }
 
   function finalViolation(id: string): string | undefined {
@@ -108,8 +110,13 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
   }
 
   function readPanelsOf(spec: PanelsSpec, trace: Trace): PanelsData | undefined {
-    if (spec.is === 'frames') return readFrames(spec, trace, meetsExpectations(expect, world, trace));
+    if (spec.is === 'frames') return readFrames(spec, trace, hasCurrentFrameTexts(trace));
     return spec.is === 'runs' ? readRuns(spec, world.spec, trace) : readChart(spec, world.spec, trace);
+  }
+
+  function hasCurrentFrameTexts(trace: Trace): boolean {
+    const isOutdated = frameTexts(scenario).some((text) => describesOtherSetup(text, world.spec));
+    return !isOutdated && meetsExpectations(expect, world, trace);
   }
 
   function onceOver<T>(derive: (trace: Trace) => T | undefined): () => T | undefined {

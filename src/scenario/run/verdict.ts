@@ -12,6 +12,7 @@ import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { bundledRemedyOf } from '../bundled-remedy';
 import { bundledSentence } from '../bundled-verdict';
+import { hasVerdictOfOtherSetup } from '../narration';
 import { includedAt } from '../parse/locations';
 import { FAILURE_KINDS } from '../scenario';
 import type { Expectation, Scenario, ScenarioNote } from '../scenario';
@@ -32,6 +33,7 @@ type Placement = { readonly event: number } | { readonly reason: string };
 
 const WITHOUT_EVENT =
   'without "at", it describes a violation, and the run has none. Add "at" with the selector that Details shows for its event';
+const OF_OTHER_SETUP = 'it was written for a bundled scenario with another setup. Rewrite it for this run';
 const COLOUR_ADVICE = '"remedy: false" for a failure, or "neutral: true" for a trade-off';
 
 /** Returns undefined without a verdict, and for a what-if or an experiment, which has another setup. */
@@ -49,6 +51,7 @@ export function placeVerdict(scenario: Scenario, world: World, trace: Trace): Pl
     return { reason: `the run violates "${unexpected}". If the sentence describes this run, add "remedy: false"` };
 
   const placement = findEvent(verdict, world, trace);
+  if ('event' in placement && hasVerdictOfOtherSetup(scenario)) return { reason: OF_OTHER_SETUP };
   if ('event' in placement || verdict.at === undefined || kindOfFlags(verdict) !== 'remedy') return placement;
   return { reason: `${placement.reason}. The sentence will be green, unless you add ${COLOUR_ADVICE}` };
 }

@@ -26,11 +26,11 @@ export function verdictsIcon({ verdicts }: Run): TemplateResult {
   return html`<span class="count ${status}" role="img" aria-label=${text} title=${text}>${icon(ICONS[status])}</span>`;
 }
 
-/** Names the first unmet expectation. The expectations don't apply to a what-if. */
+/** Names the first unmet expectation, and folds the outdated texts. The expectations don't apply to a what-if. */
 export function unmetSentence(run: Run): TemplateResult | typeof nothing {
-  if (!showsVerdicts(run) || run.info.isWhatIf === true) return nothing;
-  const [first, ...others] = run.verdicts.filter(({ ok, undecided }) => !ok && !undecided);
-  if (first === undefined) return nothing;
+  if (run.seenBy !== undefined || run.info.isWhatIf === true) return nothing;
+  const [first, ...others] = showsVerdicts(run) ? run.verdicts.filter(({ ok, undecided }) => !ok && !undecided) : [];
+  if (first === undefined) return outdatedFold(run);
   const subject = others.length === 0 ? 'the expectation' : `${others.length + 1} expectations. The first is`;
   return html`<p class="unmet-expectation">This run does not meet ${subject} “${withInlineCode(first.text)}”.</p>${outdatedFold(run)}`;
 }
@@ -38,7 +38,7 @@ export function unmetSentence(run: Run): TemplateResult | typeof nothing {
 export function outdatedFold({ info: { outdated } }: Run): TemplateResult | typeof nothing {
   if (outdated === undefined) return nothing;
   return html`<details class="outdated-narration">
-    <summary>Outdated: the scenario’s texts describe another run</summary>
+    <summary>Outdated: ${outdated.reason}</summary>
     ${outdated.texts.map((text) => html`<p dir="auto">${truncatedLine(text, MAX_OUTDATED_CHARS)}</p>`)}
   </details>`;
 }

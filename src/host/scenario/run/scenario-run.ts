@@ -20,7 +20,7 @@ import { createReport } from '../../../scenario/parse/report';
 import type { ScenarioRun } from '../../../scenario/run/run';
 import { bookFigureLine } from '../../../notes/book/figure-line';
 import { introductionOf } from '../../../scenario/about';
-import { notesOfRun } from '../../../scenario/narration';
+import { narrationOfOtherSetup, withoutOutdatedTexts } from '../../../scenario/narration';
 import { sameOutcomeOf } from '../../../scenario/same-outcome';
 import type { ParsedScenario, Scenario } from '../../../scenario/scenario';
 import { reachesLimit } from '../../../trace/run-limit';
@@ -59,9 +59,12 @@ const CHECKS_PER_SLICE = 2_000;
 export function problemsOf({ run, warnings }: Finished, scenario: Scenario, text: string): Problem[] {
   // A run that an error or a limit ended early does not show whether a fault or a note matches.
   if (run.code?.error !== undefined || reachesLimit(run.trace)) return [];
-  const notes = createReport(text, scenario.extended);
-  for (const { span, message } of warnings) notes.warn('unmatched-note', span, message);
-  return [...unmatchedProblems(text, scenario, run.trace), ...notes.problems()];
+  const report = createReport(text, scenario.extended);
+  for (const { span, message } of warnings) report.warn('unmatched-note', span, message);
+  for (const [index, { ok, undecided, text: expectation }] of run.verdicts.entries())
+    if (!ok && !undecided)
+      report.warn('unmet-expectation', scenario.expect[index]!.span, `the run does not meet “${expectation}”`);
+  return [...unmatchedProblems(text, scenario, run.trace), ...report.problems()];
 }
 
 /** Parses a scenario against all bundled models. */
@@ -102,6 +105,9 @@ export async function runLive(
   const coverage = runCoverageOf(simulation.world);
   let judgeJob: JudgeJob | undefined;
   let shownNotes: Scenario['notes'] | undefined;
+  // The lesson would judge the expectations again.
+  const outdatedNarration = (): DocumentInfo['outdated'] =>
+    verdicts.every(({ ok }) => ok) ? narrationOfOtherSetup(scenario) : simulation.trace.lesson?.outdatedNarration?.();
   const completed = await inSlices(() => {
     const at = verdicts.length + notes.length;
     if (at < expect.length) {
@@ -111,14 +117,14 @@ export async function runLive(
         judgeJob = undefined;
       }
     } else if (at < expect.length + scenario.notes.length) {
-      shownNotes ??= verdicts.every(({ ok }) => ok) ? scenario.notes : notesOfRun(scenario, simulation.trace);
+      shownNotes ??= withoutOutdatedTexts(scenario.notes, outdatedNarration());
       notes.push(pinNote(shownNotes[at - expect.length]!, simulation.trace));
     }
     return verdicts.length + notes.length === expect.length + scenario.notes.length;
   }, cancellation);
   if (!completed) return undefined;
 
-  const outdated = verdicts.every(({ ok }) => ok) ? undefined : simulation.trace.lesson?.outdatedNarration?.();
+  const outdated = outdatedNarration();
   if (outdated !== undefined) markOutdated(run.info, outdated);
   run.verdicts = verdicts;
   run.notes = notes;

@@ -1,0 +1,54 @@
+/**
+ * Recognizes a text of a bundled scenario in a copy whose setup was edited. A text that is verbatim that of a bundled
+ * scenario describes the setup of that scenario, and a rewritten text is the user's. The build generates the table.
+ */
+import { createDigest } from '../base/hash';
+import { DEFAULT_LIMITS } from '../kernel/api/spec';
+import type { WorldSpec } from '../kernel/api/spec';
+import bundledTexts from './generated/bundled-texts.json';
+import { setupHash } from './same-outcome';
+import type { Scenario } from './scenario';
+
+/** By the key of a text: the keys of the setups that have it. */
+export type SetupsOfTexts = Record<string, string[]>;
+
+/** By the id of the model. */
+const TEXTS: { readonly [model: string]: SetupsOfTexts } = bundledTexts;
+const KEY_DIGITS = 10;
+const setupKeys = new WeakMap<WorldSpec, string>();
+
+export function describesOtherSetup(text: string, world: WorldSpec): boolean {
+  const setups = world.model.sources === undefined ? TEXTS[world.model.id]?.[textKey(text)] : undefined;
+  return setups !== undefined && !setups.includes(setupKey(world));
+}
+
+/** Returns the table for the bundled scenarios of one model. */
+export function setupsOfTexts(scenarios: readonly Scenario[]): SetupsOfTexts {
+  const table: SetupsOfTexts = {};
+  for (const scenario of scenarios) {
+    const { title, about, verdict, notes, world } = scenario;
+    const texts = [title, about, verdict?.text, ...notes.map(({ text }) => text), ...frameTexts(scenario)];
+    for (const key of texts.flatMap((text) => (text ? textKey(text) : [])))
+      table[key] = [...new Set([...(table[key] ?? []), setupKey(world)])];
+  }
+  return table;
+}
+
+export function frameTexts({ panels }: Scenario): string[] {
+  return panels?.is === 'frames' ? panels.frames.flatMap(({ text }) => text ?? []) : [];
+}
+
+function textKey(text: string): string {
+  const digest = createDigest(0, 64);
+  digest.update(text.trim());
+  return digest.hex().slice(0, KEY_DIGITS);
+}
+
+/** The key omits what only ends or checks a run. If a run ends too early, it fails its expectations. */
+function setupKey(world: WorldSpec): string {
+  if (!setupKeys.has(world)) {
+    const { optIns: _optIns, ...setup } = world;
+    setupKeys.set(world, setupHash({ ...setup, untilUs: 0, limits: DEFAULT_LIMITS }).slice(0, KEY_DIGITS));
+  }
+  return setupKeys.get(world)!;
+}
