@@ -111,6 +111,8 @@ function shownIn(trace: Trace, lines: readonly Line[]): Shown[] {
 function endsOf(trace: Trace, line: Line, sendNotes: readonly Line[]): Shown[] {
   const event = line.events[0]!;
   if (kindOf(trace, event) === 'send') return [{ is: 'send', event, line }];
+  // The client of a traced request has recorded no message, so its arrows stand for the edges of the server span.
+  if (['begin', 'end'].includes(kindOf(trace, event))) return [{ is: 'note', event, line }];
   const ends: Shown[] = kindOf(trace, event) === 'deliver' ? [{ is: 'delivery', event, line }] : [];
   const send = trace.partner[event]!;
   if (send < 0 || send > event) return ends;
