@@ -44,6 +44,7 @@ export function withTriggeredWork(
   for (const [client, server] of candidates) {
     const { min, max } = offsetsOf(spans[client]!, spans[server]!);
     const others = lane[client] === lane[server] ? [] : (witnesses.get(`${lane[client]} ${lane[server]}`) ?? []);
+    // Another call between the same processes with the same offset shows that the late start is clock skew.
     if (others.some((other) => other.client !== client && other.min <= max && other.max >= min)) continue;
     marked[server] = withFacts({ ...spans[server]!, isTriggered: true, follows: true }, factsOf(spans[server]!));
   }

@@ -6,7 +6,10 @@ import { KIND, kindOf } from '../trace/trace';
 import type { EventKind, Trace } from '../trace/trace';
 import { FAULT_SECTIONS } from './run-sections';
 
-/** The subject is the last section of the first of these topics that a story has. */
+/**
+ * The subject is the last section of the first of these topics that a story has: a crash, a pause or a partition; clock
+ * readings of several participants; a late message; an arrow with a cross; and votes or one clock reading.
+ */
 const TOPICS = ['fault', 'skew', 'delay', 'cross', 'mechanism'] as const;
 
 interface Section {

@@ -1,4 +1,8 @@
-/** Tells the errors with which a server refuses a request from those that point to a fault of the program. */
+/**
+ * Tells the errors with which a server refuses a request from those that point to a fault of the program. A 4xx status
+ * usually means that the client sent a wrong request. But a defect such as a `TypeError`, a timeout, a connection error,
+ * a deadlock or the 5xx status of a callee is not the client's mistake.
+ */
 import { CLIENT_SIDE, CONNECTION_LOST, NOT_SENT, TIMEOUT, errorCodeIn } from '../../spans/error-patterns';
 import { anyOf } from '../../spans/patterns';
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';

@@ -13,7 +13,10 @@ const CODE = /^(?:[A-Z]{1,5}-?)?\d[\dA-Z]{0,4}$/;
 const NAMED_CODE = /^(?:status|code|errno|http)[-.:_]?\d{1,5}$/i;
 const QUOTED_ARGUMENT = /(?<=^|: ?)(?:'[^']*'|"[^"]*")$/;
 
-/** Replaces each word that has a digit, apart from codes, and a quoted value that is the message or ends it. */
+/**
+ * Replaces each word that has a digit, apart from codes, and a quoted value that is the message or ends it. These parts
+ * usually differ between the requests of one problem.
+ */
 export function errorPattern(error: SpanError): string {
   const message = shortReason(bareMessage(error), MAX_READ_CHARS).replace(QUOTED_ARGUMENT, '?');
   const pattern = message.replace(WORD, (word: string, at: number): string => {

@@ -33,6 +33,7 @@ export function byRoute(matches: readonly Match[], nameOf = routeOf): [route: st
   return [...groups].sort(([, a], [, b]) => b.length - a.length);
 }
 
+/** A request counts if it ran statements, or may have kept a connection, for at least half of the wait. */
 function matchOf(trace: ListedTrace, session: Session, wait: Call): Match[] {
   const halfNs = (wait.to - wait.from) / 2;
   const statements = session.calls.filter(({ span }) => !isConnectionWait(span));

@@ -60,7 +60,11 @@ function readBeforeSaving({ session, call }: Selection, targets: Targets): Call 
   return saves ? session.calls.find((each) => hasAccess(each, 'read', targets)) : undefined;
 }
 
-/** Returns the list of a call, most relevant first. */
+/**
+ * Returns the list of a call, most relevant first: the open writes, the later writes by requests that had read the
+ * target, and the last writers of a key that the call reads. A write whose transaction has no recorded end comes last,
+ * because it may not have been open.
+ */
 export function* writersOf(selection: Selection, targets: Targets): Generator<void, Match[]> {
   const { call, store } = selection;
   const readFrom = readBeforeSaving(selection, targets)?.from ?? Infinity;

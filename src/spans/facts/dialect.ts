@@ -146,6 +146,7 @@ export interface Traits {
   /** It marks each span that fails. */
   readonly recordsFailures?: true;
   readonly isNodeFramework?: true;
+  /** It ends its spans when the caller disconnects, even if the handler is still running. */
   readonly endsWithConnection?: true;
 }
 

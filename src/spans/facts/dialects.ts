@@ -235,6 +235,7 @@ const JAVA: readonly Dialect[] = [
     source: `${JAVA_AGENT}/spring/spring-webflux`,
     isRecent: true,
     scope: /^io\.opentelemetry\.spring-webflux\b/,
+    // WebFlux and Spring Cloud Gateway record a handler and its calls as sibling spans.
     names: [{ name: /^FilteringWebHandler\.handle$/i, part: 'handler', among: 'internal' }],
     traits: { internalPart: 'handler' },
   },

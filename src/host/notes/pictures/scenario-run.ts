@@ -53,6 +53,7 @@ async function captionAndRule(
   const lesson = lessonTextOf(scenarioIdOf(uriAt(original)) ?? '');
   const rule = lesson && ruleQuote(lesson.name, lesson.ending.rule);
   if (scenarioIdOf(scenario) !== undefined) return { caption: rule === undefined ? title : '', rule };
+  // The verdict would reveal the answer to a `Predict` question of the document.
   const verdict = hasPredictionOn(scenario, document) ? undefined : sentenceOf(trace)?.text;
   const isRuleMissing = rule !== undefined && !hasRule(document.getText(), rule);
   return { caption: verdict ?? title, rule: isRuleMissing ? rule : undefined };
