@@ -1,4 +1,4 @@
-// Generates the picture of the player for docs/player.md. Run `npm run build`, then
+// Generates the picture of the player for docs/sharing.md. Run `npm run build`, then
 //   node scripts/pictures/player-picture.mjs
 import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';

@@ -53,7 +53,7 @@ it.each([
 });
 
 it('reads tenths of a millisecond with the expression of the documentation', async () => {
-  const time = /^# (time: .*)$/m.exec(readFileSync(join(root, 'docs', 'log-patterns.md'), 'utf8'))![1]!;
+  const time = /^# (time: .*)$/m.exec(readFileSync(join(root, 'docs', 'logs.md'), 'utf8'))![1]!;
   const patterns = file('tenths.yaml', `${time}\n${readFileSync(input('f-tenths/raft.log-patterns.yaml'), 'utf8')}`);
   const { leaders } = JSON.parse((await faultline('explain', input('f-tenths'), '--patterns', patterns, '--json')).out);
   expect(leaders[0]).toMatchObject({ node: 'S0', fromMs: 313, toMs: 995 });

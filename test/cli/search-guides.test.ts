@@ -1,4 +1,4 @@
-/** Follows the examples of docs/own-protocols.md and docs/search.md that edit their code between two searches. */
+/** Follows the examples of docs/own-protocols.md that edit their code between two searches. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -8,13 +8,12 @@ import { faultline, file, installProgram } from './program';
 installProgram();
 
 /** Returns the code blocks of a section. */
-function blocksOf(page: string, heading: string): string[] {
-  const sections = readFileSync(join(root, 'docs', page), 'utf8').split('\n## ');
+function tutorial(heading: string): string[] {
+  const sections = readFileSync(join(root, 'docs', 'own-protocols.md'), 'utf8').split(/\n##+ /);
   const section = sections.find((text) => text.startsWith(`${heading}\n`))!;
   return [...section.matchAll(/^```\w+\n([^]*?)^```/gm)].map((match) => match[1]!);
 }
 
-const tutorial = (heading: string): string[] => blocksOf('own-protocols.md', heading);
 const argsOf = (command: string): string[] => command.trim().split(' ').slice(1);
 
 /** Runs a search to its end, however slow the machine is. In `verdict`, “…” stands for omitted text. */
@@ -61,7 +60,7 @@ test('a durable field fixes the register', { tags: 'slow' }, async () => {
 });
 
 test('a longer run turns the warning into a failure', { tags: 'slow' }, async () => {
-  const [code = '', scenario = '', warning = '', failure = ''] = blocksOf('search.md', 'Resolve a warning');
+  const [code = '', scenario = '', warning = '', failure = ''] = tutorial('Resolve a warning');
   const search = 'faultline explore payment.scenario.yaml';
   file('payment.ts', code);
   file('payment.scenario.yaml', scenario);

@@ -47,7 +47,24 @@ test('prints a section with its subsections only, and names the rest of a long p
 });
 
 test.each([
+  ['log-patterns', '## Write a pattern file'],
+  ['player', '## Present and hand out'],
+  ['problems', '## Follow a problem through a fix'],
+  ['reference-search', '## What a search covers'],
+  ['search', '## Find a failure'],
+  ['terms', '## Terms'],
+  ['traces.md', '## Open a recording'],
+  ['search#limit-the-faults', '### Limit the faults'],
+  ['traces#draw-a-story', '## Draw a story'],
+  ['reference#exit-statuses', '### Exit statuses'],
+])('`docs %s` prints its section, whichever page has it', async (topic, heading) => {
+  const { status, out } = await faultline('docs', topic);
+  expect([status, out.split('\n')[0]]).toEqual([0, heading]);
+});
+
+test.each([
   [['models', 'rafft'], 'raft'],
+  [['docs', 'search#nothing'], 'own-protocols has no heading'],
   [['scenarios', 'reply-last'], 'reply-l'],
   [['docs', '../package'], 'unknown page'],
   [['notes', 'ch8/timeouts#nothing'], 'has no heading'],

@@ -171,7 +171,8 @@ test('most tokens of letters are recognized, and no word of the manual is taken 
       .slice(0, 20),
   );
   expect(tokens.filter(isKept).length).toBeLessThan(20);
-  const words = new Set(readFileSync(join(root, 'docs/terms.md'), 'utf8').match(/[A-Za-z]+/g));
+  const [, terms] = readFileSync(join(root, 'docs/troubleshooting.md'), 'utf8').split('\n## Terms\n');
+  const words = new Set(terms!.match(/[A-Za-z]+/g));
   expect([...words, marker(), marker(QUOTABLE), marker(RESTORABLE)].filter((word) => !isKept(word))).toEqual([]);
 });
 

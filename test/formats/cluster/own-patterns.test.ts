@@ -13,7 +13,7 @@ import { arrows } from '../drawn';
 import { openLogs, readLogs, recording, summary } from './clusters';
 
 /** The first example of the documentation. */
-const GUIDE = readFileSync(join(root, 'docs', 'log-patterns.md'), 'utf8');
+const GUIDE = readFileSync(join(root, 'docs', 'logs.md'), 'utf8');
 const RAFT = /## Add votes and messages[^]*?```yaml\n([^`]+)```/.exec(GUIDE)![1]!;
 const LOGS = {
   'node1.log': [
