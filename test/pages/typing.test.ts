@@ -102,3 +102,14 @@ test('beside its text, the diagram keeps its room, highlights the cursor’s lin
   await page.locator('.sentence-bar[data-is-in-column]').waitFor();
   expect(source.editor.revealed).toEqual([]);
 });
+
+test('the texts of the lesson are folded over another setup that meets its expectations', async () => {
+  const { page, setFaults } = await openBesideText();
+  await page.setViewportSize({ width: 1200, height: 700 });
+  await setFaults(PAUSE.replace('16s', '15.5s'));
+  const fold = page.locator('.outdated-narration:visible');
+  await expect.poll(() => fold.innerText()).toBe('Outdated: texts that were written for another setup');
+  expect(await page.locator('.unmet-expectation').count()).toBe(0);
+  await setFaults(PAUSE);
+  await fold.waitFor({ state: 'detached' });
+});
