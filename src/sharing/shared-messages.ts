@@ -21,6 +21,7 @@ export function sharedMessagesOf({ messages, spans }: Explanation, names: Shared
     broker: shortenName(message.broker, 'operation') || 'queue',
     id: undefined,
     publishes: message.publishes,
+    otherSpans: message.otherSpans,
     deliveries: message.deliveries.map((delivery) => ({ ...delivery, group: undefined })),
   }));
   return {

@@ -13,6 +13,7 @@ import type { Log, Span } from '../../src/spans/span';
 import { groupTraces } from '../../src/spans/trace-groups';
 import { sharedBatchText } from '../../src/trace/queues/batch-text';
 import type { Explanation } from '../../src/trace/span-report/explanation';
+import { findingText } from '../../src/trace/span-report/text';
 import { span } from './spans';
 
 /** How the work for a message says which one it is. */
@@ -137,6 +138,65 @@ it('opens the request whose message also fails alone', () => {
   const alone = [1, 2, 3].map((order) => ({ orders: [order], bad: order === 2 ? [2] : [] }));
   const traces = listed(recording([{ orders: [1, 2, 3], bad: [2] }, ...alone], 'none'));
   expect(groupByProblem(traces.map(({ summary }) => summary))).toMatchObject([{ count: 1, worst: { trace: 'r2' } }]);
+});
+
+const textsOf = (traces: readonly ListedTrace[], trace: string): string[] =>
+  opened(traces, trace).findings.map((finding) => findingText(finding));
+
+describe.each(NAMINGS)('a failed batch that is delivered again, with work named by its %s', (naming) => {
+  const failing = { orders: [1, 2, 3], bad: [2] };
+  /** Each message then has a consumer span of its own, which succeeds or fails alone. */
+  const hasOwnDelivery = naming === 'link';
+
+  it('lists its error although the redelivery succeeds', () => {
+    const { spans, logs } = recording([failing, { orders: [1, 2, 3] }], naming);
+    const traces = listed({ spans: spans.filter(({ trace, id }) => trace !== 'b0' || id !== 'q2'), logs });
+    const listedTraces = groupByProblem(traces.map(({ summary }) => summary)).flatMap((group) => group.traces);
+    expect(listedTraces.map(({ trace }) => trace)).toContain('r2');
+    expect(textsOf(traces, 'r2').join(' ')).toContain('no address');
+    if (hasOwnDelivery) return;
+    expect(errorsOf(traces)).toEqual([['r2']]);
+    expect(textsOf(traces, 'r1')[0]).toMatch(/twice.* 1 of those batches failed in the work for another request\./);
+  });
+
+  it.skipIf(hasOwnDelivery)('blocks the other messages, and still counts once', () => {
+    const { spans, logs } = recording([failing, failing, failing], naming);
+    const traces = listed({ spans: spans.filter(({ kind }) => kind !== 'client'), logs });
+    expect(textsOf(traces, 'r3').join(' ')).toMatch(
+      /delivered 3 times.* 3 of those batches failed in the work for another request\. No delivery succeeded\./,
+    );
+    expect([traces[0]!.summary.trace, errorsOf(traces)]).toEqual(['r2', [['r2']]]);
+  });
+});
+
+describe('a write that names no message, in a failed batch', () => {
+  /** The first batch stops after the write for order 1. */
+  const textsAfter = (...later: readonly Delivery[]): string => {
+    const { spans } = recording([{ orders: [1, 2, 3], bad: [2] }, ...later], 'none');
+    const reached = spans.filter(({ trace, id }) => trace !== 'b0' || !/^(?:q2|[qw]3)$/.test(id));
+    return textsOf(listed({ spans: reached, logs: [] }), 'r3').join(' ');
+  };
+
+  it('is no write for a message that the batch may not have reached', () => {
+    expect(textsAfter({ orders: [3] })).toContain('delivered twice');
+    expect(textsAfter({ orders: [3] })).not.toMatch(/written|ran twice|write seen/);
+  });
+
+  it('may be repeated if the whole batch is', () => {
+    expect(textsAfter({ orders: [1, 2, 3] })).toContain('may have written twice');
+  });
+});
+
+it.each([
+  ['no address for order 3', 'r3'],
+  ['orderId=2 has no address', 'r2'],
+  ['no address for user 7 in line 3', undefined],
+])('opens the request that the list of problems names, after the error “%s”', (message, named) => {
+  const { spans } = recording([{ orders: [1, 2, 3] }], 'none');
+  const failed = spans.map((each) => (each.id === 'batch' ? { ...each, failed: true, message } : each));
+  const traces = listed({ spans: failed, logs: [] });
+  expect(errorsOf(traces)).toEqual([[named ?? traces[0]!.summary.trace]]);
+  expect(errorsOf(traces)).toEqual([[traces[0]!.summary.trace]]);
 });
 
 it('takes no statement of its own batch for that of a request at the same time', () => {

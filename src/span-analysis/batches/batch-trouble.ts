@@ -29,7 +29,7 @@ export function troubleOf({ spans, logs }: Records): Records | undefined {
 /** Returns a text that is equal for the requests that the trouble concerns alike. Undefined if it names this request. */
 export function troublePattern(own: Records, trouble: Records): string | undefined {
   const share = batchShareOf([...own.spans, ...trouble.spans], [...own.logs, ...trouble.logs], own.spans[0]!.trace);
-  if (share === undefined || share.failedForRequest.size > 0) return undefined;
+  if (share === undefined || share.failedForRequest.size + share.namedInError.size > 0) return undefined;
   const owners = share.owner.subarray(own.spans.length);
   if (owners.includes(OWNER.named) || owners.includes(OWNER.request)) return undefined;
   const logs = new Set(share.logs);

@@ -24,7 +24,7 @@ export function withBlankForeignSpans(linked: LinkedSpans, { owner, logs }: Batc
   return { ...linked, spans, facts: spans.map(factsOf), logs, outcomes, pairs: { ...linked.pairs, producers } };
 }
 
-/** A write that the redelivery has repeated remains, because it harms this request. */
+/** The failure of another request remains only if it harms this one: it repeats a write, or blocks the message. */
 export function ownFindings(
   findings: readonly Finding[],
   spans: readonly Span[],
@@ -32,12 +32,31 @@ export function ownFindings(
 ): readonly Finding[] {
   if (share === undefined) return findings;
   const isExcused = (span: number): boolean => share.failedForOthers.has(span);
-  return findings.filter(
-    (finding) =>
-      !finding.spans.some(isExcused) ||
+  const own = findings.flatMap((finding): Finding | [] => {
+    const failedForOthers = finding.spans.filter(isExcused).length;
+    if (failedForOthers === 0) return finding;
+    const isHarmed =
       finding.spans.some((span) => !isExcused(span) && hasFailed(spans[span]!)) ||
-      finding.operations?.some(({ verdict }) => verdict !== 'ran-twice') === true,
-  );
+      finding.operations?.some(({ verdict }) => verdict !== 'ran-twice') === true ||
+      (finding.kind === 'retry' && finding.delivery?.successes === 0);
+    if (!isHarmed) return [];
+    return finding.queued === undefined ? finding : { ...finding, queued: { ...finding.queued, failedForOthers } };
+  });
+  return withBatchFailure(own, spans, share);
+}
+
+/** A failure that aborts a batch affects the other messages too, so it stays a problem after a successful redelivery. */
+function withBatchFailure(findings: readonly Finding[], spans: readonly Span[], share: BatchShare): readonly Finding[] {
+  const { owner, parent, failedForRequest } = share;
+  const abortsBatch = (span: number): boolean => {
+    if (owner[span] !== OWNER.named) return failedForRequest.has(span) && hasFailed(spans[span]!);
+    let at = span;
+    while (owner[at] === OWNER.named && hasFailed(spans[at]!)) at = parent[at]!;
+    return owner[at] === OWNER.batch && hasFailed(spans[at]!);
+  };
+  const causes = findings.filter((finding) => finding.isRecovered === true && finding.spans.some(abortsBatch));
+  const cause = causes.find(({ kind }) => kind === 'failure') ?? causes[0];
+  return findings.map((finding) => (finding === cause ? { ...finding, isRecovered: false } : finding));
 }
 
 export function failedBatchOf(share: BatchShare | undefined): Pick<TraceSummary, 'isInFailedBatch'> {
@@ -59,6 +78,7 @@ export function sharedOccurrenceOf(
   return {
     batches: [...batches],
     isOwn: involved.some((span) => owner[span] === OWNER.named) || spans.some(hasNamedFailure),
+    ...(finding.spans.some((span) => share.namedInError.has(span)) && { isNamedInError: true }),
     failures: finding.spans.filter((span) => hasFailed(spans[span]!)).length,
   };
 }

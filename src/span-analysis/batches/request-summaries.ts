@@ -6,6 +6,7 @@ import { OWNER, batchShareOf } from '../../spans/batches/batch-share';
 import { linksBeyond, linksInto, withLinksInto } from '../../spans/batches/batch-spans';
 import { mayNameRequests } from '../../spans/batches/own-records';
 import type { Records } from '../../spans/batches/own-records';
+import { errorNames } from '../../spans/batches/request-names';
 import { factsOf } from '../../spans/facts/read-facts';
 import type { Log, Span } from '../../spans/span';
 import { hasFailed } from '../../spans/span-error';
@@ -73,7 +74,8 @@ export function createRequestSummarizer(summarize: Summarize): RequestSummarizer
       spans.some(({ kind, process }) => kind === 'consumer' && services.includes(process.service)),
     );
     if (isAlsoAlone || (isRedelivered && isNamed)) return yield* summarizeWithBatches(traces);
-    const pattern = isNamed && troubles.length > 0 ? troublePattern(joined(ownTraces), joined(troubles)) : '';
+    const mayNameCulprit = isNamed || troubles.some(({ spans }) => spans.some((span) => errorNames(span).length > 0));
+    const pattern = mayNameCulprit && troubles.length > 0 ? troublePattern(joined(ownTraces), joined(troubles)) : '';
     if (pattern === undefined) return yield* summarizeWithBatches(traces);
     const own = Object.assign(yield* summarizeAll(ownTraces), { spans: spanCountOf(traces) });
     if (!isHealthy(own)) return isRedelivered || troubles.length > 0 ? yield* summarizeWithBatches(traces) : own;

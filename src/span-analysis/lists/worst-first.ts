@@ -9,10 +9,16 @@ export function worstFirst(a: TraceSummary, b: TraceSummary): number {
     const own = failed ? 0 : status === undefined ? HEALTHY_RANK : TRACE_STATUSES[status].rank;
     return hasRecordedError === true ? Math.min(own, TRACE_STATUSES.recorded.rank) : own;
   };
-  return rank(a) - rank(b) || blameOf(b) - blameOf(a) || b.us - a.us;
+  return rank(a) - rank(b) || blameOf(b) - blameOf(a) || b.us - a.us || tieInBatch(a, b);
 }
 
-/** Of the requests in a failed batch, the one with the bad message is first. */
+/** Of the requests in a failed batch, the one with the bad message is first. It fails most often, or the error names it. */
 function blameOf({ problem }: TraceSummary): number {
-  return problem?.shared?.isOwn === false ? problem.shared.failures : Number.MAX_SAFE_INTEGER;
+  if (problem?.shared?.isOwn !== false) return Number.MAX_SAFE_INTEGER;
+  return 2 * problem.shared.failures + Number(problem.shared.isNamedInError === true);
+}
+
+/** The list of traces and the list of problems must open the same request, whatever the order of their input. */
+function tieInBatch(a: TraceSummary, b: TraceSummary): number {
+  return a.problem?.shared?.isOwn === false ? Number(a.trace > b.trace) - Number(a.trace < b.trace) : 0;
 }

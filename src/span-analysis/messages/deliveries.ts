@@ -8,6 +8,7 @@ import type { SpanGraph } from '../graph/span-graph';
 import { consumerKey } from './identity';
 import type { MissingHandler } from './missing-handlers';
 import type { Receipt } from './receipts';
+import { settlementsOf, withoutSecondRecords } from './second-records';
 
 /** Instances that receive one publish within this time of each other are subscribers of a broadcast. */
 const MAX_BROADCAST_NS = 1e9;
@@ -21,33 +22,16 @@ export function numberDeliveries(
   if (receipts.length < 2 && missing.length === 0) return numbered(graph, receipts, 0);
   const byStart = (a: Receipt | Delivery, b: Receipt | Delivery): number => graph.start[a.span]! - graph.start[b.span]!;
   const byHandler = new Map<string, Receipt[]>();
-  for (const receipt of withoutSecondRecords(graph, receipts, missing))
-    addTo(byHandler, consumerKey(graph, receipt.span), receipt);
-  for (const handler of missing) addTo(byHandler, consumerKey(graph, handler.sameHandler), handler);
+  const recorded = withoutSecondRecords(graph, receipts, missing);
+  const firstRecords = new Map(recorded.map(({ span, firstRecord }) => [span, firstRecord]));
+  const keyOf = (span: number): string => consumerKey(graph, firstRecords.get(span) ?? span);
+  for (const receipt of recorded) addTo(byHandler, keyOf(receipt.span), receipt);
+  for (const handler of missing) addTo(byHandler, keyOf(handler.sameHandler), handler);
   return [...byHandler.values()]
     .flatMap((same) => byInstanceIfBroadcast(graph, same.sort(byStart)))
     .flatMap((same) => repeatsAmong(graph, same))
     .flatMap((repeats, consumer) => numbered(graph, repeats, consumer))
     .sort(byStart);
-}
-
-/** Two instrumentations may each record one delivery, and a poll precedes its handler. */
-function withoutSecondRecords(
-  { scope, service, parent, flags }: SpanGraph,
-  receipts: readonly Receipt[],
-  missing: readonly Receipt[],
-): readonly Receipt[] {
-  const handling = new Set([...receipts, ...missing].flatMap(({ span, isPoll }) => (isPoll ? [] : service[span]!)));
-  const bySpan = new Map<number, Receipt>();
-  for (const each of receipts) if (!each.isPoll || !handling.has(service[each.span]!)) bySpan.set(each.span, each);
-  const second = new Set<number>();
-  for (const { span } of bySpan.values()) {
-    const outer = bySpan.get(scope[span]!);
-    // A Celery task that retries sends its message again, and so encloses the next delivery.
-    if (outer === undefined || service[outer.span] !== service[span]) continue;
-    if ((flags[parent[span]!]! & SPAN_FLAG.enqueue) === 0) second.add(outer.batchSize === 1 ? span : outer.span);
-  }
-  return [...bySpan.values()].filter(({ span }) => !second.has(span));
 }
 
 /** Each subscriber of a broadcast is a consumer of its own. */
@@ -134,12 +118,17 @@ function mayBeSubscribers(graph: SpanGraph, repeats: readonly Receipt[]): boolea
   );
 }
 
-/** A consumer group or a job queue gives a message to one instance. Otherwise, each instance may have its own queue. */
+/** A consumer group or one queue gives a message to one instance. Otherwise, each instance may have its own queue. */
 function mayBeOwnCopy(graph: SpanGraph, receipt: Receipt, earlier: Receipt): boolean {
   const competes = ({ facts }: Receipt): boolean =>
     facts?.group !== undefined || facts?.task !== undefined || (facts?.deliveryCount ?? 0) > 1;
   if (competes(receipt) || competes(earlier) || isOtherPublish(receipt, earlier)) return false;
-  return !isSameInstance(graph, receipt, earlier);
+  const [queue, earlierQueue] = [receipt, earlier].map((each) => workQueueOf(graph, each));
+  return !isSameInstance(graph, receipt, earlier) && (queue === undefined || queue !== earlierQueue);
+}
+
+function workQueueOf({ facts }: SpanGraph, { span, firstRecord = span }: Receipt): string | undefined {
+  return facts[firstRecord]!.message?.workQueue;
 }
 
 function isOtherPublish(a: Receipt, b: Receipt): boolean {
@@ -159,8 +148,10 @@ function followsFailure(graph: SpanGraph, { span }: Receipt, previous: Receipt):
   return follows && hasFailed(graph, previous);
 }
 
-function hasFailed(graph: SpanGraph, { span, orphans }: Receipt): boolean {
-  return orphans !== undefined || hasFlag(graph, span, SPAN_FLAG.failed);
+/** The broker also delivers a message again if its acknowledgement fails. */
+function hasFailed(graph: SpanGraph, { span, orphans, batchSize }: Receipt): boolean {
+  const isFailed = (each: number): boolean => hasFlag(graph, each, SPAN_FLAG.failed);
+  return orphans !== undefined || isFailed(span) || (batchSize === 1 && settlementsOf(graph, span).some(isFailed));
 }
 
 function endOfRun({ end }: SpanGraph, { span, orphans }: Receipt): number {

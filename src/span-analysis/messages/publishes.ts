@@ -9,6 +9,8 @@ export interface Publishes {
   readonly spans: readonly number[];
   /** Returns the publish that a span records, or -1. */
   recordedBy(span: number): number;
+  /** Returns the other spans that record a publish. */
+  secondRecordsOf(publish: number): readonly number[];
   /** Returns whether a publish says that it sends several messages. */
   isBatch(publish: number): boolean;
 }
@@ -32,7 +34,10 @@ export function findPublishes(graph: SpanGraph): Publishes {
     if (inner.length > 1 || created.length > 1) carriers.add(send);
     else if (created.length === 1 && !sameAs.has(send)) sameAs.set(send, created[0]!);
   }
+  const secondRecords = new Map<number, number[]>();
+  for (const [send, publish] of sameAs) addTo(secondRecords, publish, send);
   return {
+    secondRecordsOf: (publish) => secondRecords.get(publish) ?? [],
     spans: sends.filter((send) => !sameAs.has(send) && !carriers.has(send)),
     recordedBy: (span) => (isSend(span) ? (sameAs.get(span) ?? span) : -1),
     isBatch: (publish) => carriers.has(publish) || facts[publish]!.isBatch,

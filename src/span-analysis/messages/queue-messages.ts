@@ -11,6 +11,7 @@ import { findMissingHandlers } from './missing-handlers';
 import { findPublishes } from './publishes';
 import { findReceipts } from './receipts';
 import type { Receipt } from './receipts';
+import { secondRecordsOf } from './second-records';
 
 const UNNAMED_BROKER = 'queue';
 
@@ -30,12 +31,17 @@ export function* queueMessagesOf(graph: SpanGraph): Generator<void, QueueMessage
     const deliveries = numberDeliveries(graph, group.receipts, missing.get(group) ?? []);
     const [ofPublishes, ofReceipts] = [sent.map((span) => facts[span]!.message), group.receipts.map((r) => r.facts)];
     const all = [...ofPublishes, ...ofReceipts];
+    const otherSpans = [
+      ...sent.flatMap(publishes.secondRecordsOf),
+      ...secondRecordsOf(graph, group.receipts, deliveries),
+    ];
     messages.push({
       name: messageName(all) ?? texts[name[sent[0] ?? deliveries[0]!.span]!]!,
       broker: all.find((each) => each?.broker !== undefined)?.broker ?? UNNAMED_BROKER,
       id: messageId(sent.length > 1 ? all : [...ofReceipts, ...ofPublishes]),
       publishes: countPublishes(sent, deliveries),
       deliveries,
+      ...(otherSpans.length > 0 && { otherSpans }),
     });
   }
   const firstStart = ({ publishes: [publish], deliveries: [delivery] }: QueueMessage): number =>

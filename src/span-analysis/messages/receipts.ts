@@ -16,6 +16,8 @@ export interface Receipt {
   readonly span: number;
   /** The spans inside a handler whose own span is missing. `span` is the first of them. */
   readonly orphans?: readonly number[];
+  /** The span of the client library that has handed this delivery to the listener of a framework. */
+  readonly firstRecord?: number;
   /** The publish that the span names as its parent or in a link, or -1. */
   readonly publish: number;
   readonly isLinked: boolean;

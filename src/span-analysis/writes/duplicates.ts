@@ -56,13 +56,15 @@ export function* duplicatesOf(
   retries: Retries,
   writes: Writes,
   effects: () => Effects,
+  abortedBatches: ReadonlySet<number>,
 ): Generator<void, Duplicate[]> {
   const { spans, order, parent, role, start } = graph;
-  const repeats = [...retries.chains, ...(yield* resendsOf(graph))];
+  const chains = retries.chains.map((chain) => chain.filter((span) => !abortedBatches.has(span)));
+  const repeats = [...chains, ...(yield* resendsOf(graph))];
   const messageOf = new Map<number, RepeatedMessage>();
   const redeliveries: (readonly Delivery[])[] = [];
   for (const message of retries.repeatedMessages) {
-    const { deliveries } = message;
+    const deliveries = message.deliveries.filter(({ span }) => !abortedBatches.has(span));
     if (deliveries.length < 2 || deliveries.some(({ span }) => messageOf.has(span))) continue;
     for (const { span } of deliveries) messageOf.set(span, message);
     redeliveries.push(deliveries);

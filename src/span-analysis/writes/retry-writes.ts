@@ -22,6 +22,7 @@ export function* retryWritesOf(
   writes: Writes,
   effects: () => Effects,
   duplicates: readonly Duplicate[],
+  abortedBatches: ReadonlySet<number>,
 ): Generator<void, ReadonlyMap<number, RetryWrites>> {
   const found = new Map<number, RetryWrites>();
   const harmless = new Set<number>();
@@ -34,7 +35,7 @@ export function* retryWritesOf(
     if (chain % (SLICE / 4) === 0) yield;
     const all = attempts.flatMap((attempt) => executions.get(attempt) ?? []);
     const hasWrite = all.some((execution) => writes.operations(execution).length > 0);
-    if (!hasWrite || attempts.some((attempt) => hasDuplicate.has(attempt))) continue;
+    if (!hasWrite || attempts.some((attempt) => hasDuplicate.has(attempt) || abortedBatches.has(attempt))) continue;
     const isRecorded = attempts.every((attempt) => executions.has(attempt) || wasRejected(graph, attempt));
     const operations = effects().repeatedOperations(all);
     const single = effects().singleWrite(all);

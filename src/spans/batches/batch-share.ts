@@ -9,7 +9,7 @@ import { isEnqueue } from '../queues';
 import type { Log, Span } from '../span';
 import { hasFailed } from '../span-error';
 import { batchSizeOf, linksBeyond, linksInto } from './batch-spans';
-import { createNameTest, logNames, messageNames, spanNames } from './request-names';
+import { createNameTest, errorNames, logNames, messageNames, spanNames } from './request-names';
 import type { Name, NameTest } from './request-names';
 
 /**
@@ -31,6 +31,8 @@ export interface BatchShare {
   readonly failedForOthers: ReadonlySet<number>;
   /** The spans of a batch with a logged error that names this request. */
   readonly failedForRequest: ReadonlySet<number>;
+  /** The failed spans of a batch whose error has an identifier of this request in its text. */
+  readonly namedInError: ReadonlySet<number>;
   /** The log records that belong to no other request. */
   readonly logs: readonly Log[];
 }
@@ -64,7 +66,17 @@ export function batchShareOf(spans: readonly Span[], logs: readonly Log[], reque
     return spanOwner === OWNER.foreign || (spanOwner === OWNER.batch && isOwn(logNames(log)) === false);
   };
   const ownLogs = logs.filter((log) => !isForeignLog(log));
-  return { owner, parent: forest.parent, batches, ...blameOf(forest, owner, logsOf, isOwn), logs: ownLogs };
+  const isNamedInError = (span: number): boolean =>
+    owner[span] === OWNER.batch && isOwn(errorNames(spans[span]!)) === true;
+  const namedInError = new Set(forest.order.filter(isNamedInError));
+  return {
+    owner,
+    parent: forest.parent,
+    batches,
+    namedInError,
+    ...blameOf(forest, owner, logsOf, isOwn),
+    logs: ownLogs,
+  };
 }
 
 function forestOf(spans: readonly Span[]): Forest {

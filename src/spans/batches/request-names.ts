@@ -2,11 +2,12 @@
 import { createHiddenField } from '../../base/structures/hidden-field';
 import { factsOf } from '../facts/read-facts';
 import type { MessageFacts } from '../facts/span-facts';
-import { BARE_KIND } from '../identifiers/kinds';
+import { BARE_KIND, kindOfName } from '../identifiers/kinds';
 import { namesEntity } from '../identifiers/mention';
 import type { Mention } from '../identifiers/mention';
 import { logMentions, spanMentions } from '../identifiers/span-identifiers';
 import type { Log, Span } from '../span';
+import { hasFailed, spanError } from '../span-error';
 
 /** An identifier, or the ID of a message. */
 export type Name = Pick<Mention, 'kind' | 'value'>;
@@ -16,6 +17,10 @@ export type NameTest = (names: readonly Name[]) => boolean | undefined;
 
 /** No kind of an identifier has a space. A producer may record only an ID, and its consumer only an offset. */
 const MESSAGE_KINDS = ['message id', 'message offset'];
+
+/** A word and a value with a digit, as in `order 102`, `orderId=102` or `order ID: 'A-7'`. */
+const NAMED_VALUE = /\b([a-z_]{2,40}(?: id)?)[ :=#'"]{1,3}(?=([\w-]{0,64}\d[\w-]{0,64}))/gi;
+const MAX_ERROR_CHARS = 500;
 
 const cached = createHiddenField<Span | Log, readonly Name[]>();
 
@@ -31,6 +36,13 @@ export function spanNames(span: Span): readonly Name[] {
 export function logNames(log: Log): readonly Name[] {
   if (cached.get(log) === undefined) cached.set(log, entities(logMentions(log)));
   return cached.get(log)!;
+}
+
+/** Returns the words of an error that may be identifiers. Free text proves nothing, so they assign no span to a request. */
+export function errorNames(span: Span): Name[] {
+  const text = hasFailed(span) ? spanError(span).message?.slice(0, MAX_ERROR_CHARS) : undefined;
+  if (text === undefined) return [];
+  return Array.from(text.matchAll(NAMED_VALUE), ([, word, value]) => ({ kind: kindOfName(word!).kind, value: value! }));
 }
 
 export function messageNames(message: MessageFacts | undefined): Name[] {

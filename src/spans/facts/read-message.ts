@@ -19,9 +19,13 @@ const MESSAGE_FIELDS = [
   FIELD.task,
   FIELD.queue,
 ];
+/** The systems in which all receivers of one destination compete. A destination of Service Bus includes its subscription. */
+const POINT_TO_POINT = /^(?:(?:aws[._]|amazon)?sqs|(?:azure[._]?)?(?:servicebus|queue))$/i;
 const SEND = /^(?:send|publish|create)$/;
 /** A number or a UUID between the dots of a routing key, or the random name of a reply queue. */
 const KEY_VALUE = /(?<=^|[.:/])(?:\d+|[\da-f-]{16,})(?=[.:/]|$)|(?<=^amq\.gen-|^amq\.rabbitmq\.reply-to\.).+/gi;
+/** A placeholder such as `<generated>` stands for the queues of all instances. */
+const QUEUE_IN_NAME = /^(?![<(])(\S+) process$/;
 const MAX_KEY_CHARS = 255;
 
 export function readMessage(span: Span, fields: Fields): MessageFacts | undefined {
@@ -51,11 +55,19 @@ export function readMessage(span: Span, fields: Fields): MessageFacts | undefine
     task,
     taskId: textAt(fields, FIELD.taskId),
     group: group && subscription ? `${group} ${subscription}` : (group ?? subscription),
+    workQueue: POINT_TO_POINT.test(system ?? '') ? queue : rabbitQueueOf(span, destination, routingKey),
     deliveryCount: readDeliveryCount(fields),
     isEnqueue,
     isSettlement: SETTLEMENT.test(operation ?? textAt(fields, FIELD.jobOperation) ?? ''),
     isSuspended: isSuspendedJob(span, fields),
   };
+}
+
+/** amqplib and the Java agent record the exchange as the destination, and have the queue only in the name of the span. */
+function rabbitQueueOf({ kind, name }: Span, exchange?: string, routingKey?: string): string | undefined {
+  if (kind !== 'consumer' || routingKey === undefined) return undefined;
+  const queue = QUEUE_IN_NAME.exec(name)?.[1];
+  return [exchange, routingKey, `${exchange}.${routingKey}`].includes(queue) ? undefined : queue;
 }
 
 /** An offset identifies a message only with its partition. Some clients of Kafka record it as the ID. */

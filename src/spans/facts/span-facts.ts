@@ -175,6 +175,8 @@ export interface MessageFacts {
   readonly taskId: string | undefined;
   /** The consumer group or the subscription. */
   readonly group: string | undefined;
+  /** The queue of a consumer, if that queue gives each message to only one of its consumers. */
+  readonly workQueue: string | undefined;
   /** The number of this delivery, from 1, if the library records it. */
   readonly deliveryCount: number | undefined;
   /** The children of the span consume the message later, and do not respond to the sender. */

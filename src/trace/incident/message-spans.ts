@@ -10,11 +10,19 @@ export interface MessageSpan {
 }
 
 const indexed = new WeakMap<readonly QueueMessage[], ReadonlyMap<number, MessageSpan>>();
+const otherSpans = new WeakMap<readonly QueueMessage[], ReadonlyMap<number, QueueMessage>>();
 
 /** A span with a batch has its first message. */
 export function messageSpanOf({ messages }: Explanation, span: number): MessageSpan | undefined {
   if (!indexed.has(messages)) indexed.set(messages, indexSpans(messages));
   return indexed.get(messages)!.get(span);
+}
+
+/** Returns the message of a span that is one of its `otherSpans`, such as a poll or a settlement. */
+export function messageBeside({ messages }: Explanation, span: number): QueueMessage | undefined {
+  if (!otherSpans.has(messages))
+    otherSpans.set(messages, new Map(messages.flatMap((each) => each.otherSpans?.map((other) => [other, each]) ?? [])));
+  return otherSpans.get(messages)!.get(span);
 }
 
 /** Returns the delivery in whose missing handler a span ran. */

@@ -9,7 +9,7 @@ import { treeOf } from '../span-report/tree';
 import type { Columns } from '../trace';
 import { callsOf, senderOf } from './calls';
 import type { Call } from './incident';
-import { missingHandlerOf } from './message-spans';
+import { messageBeside, missingHandlerOf } from './message-spans';
 
 export interface Row {
   /** Undefined for the work of a span that has no arrow. */
@@ -34,7 +34,7 @@ export interface Rows {
   /** In depth-first order. */
   readonly all: readonly Row[];
   readonly callCount: number;
-  /** The work of other requests in a shared batch. It is drawn only on request. */
+  /** The work of other requests in a shared batch, and the second records of deliveries. They are drawn only on request. */
   readonly foreign: ReadonlySet<Row>;
   /** The row that shows a span. Undefined outside the focus. */
   readonly ofSpan: readonly (Row | undefined)[];
@@ -96,6 +96,15 @@ function buildRows(columns: Columns, explanation: Explanation): Rows {
   }
   for (const row of rows) row.parent = parentOf(row);
   const foreign = foreignRows(explanation, rows, ofSpan);
+  let parents: Set<Row | undefined> | undefined;
+  for (const row of rows) {
+    const delivery = deliveryRecordedBy(explanation, row, ofSpan);
+    if (delivery === undefined) continue;
+    foreign.add(row);
+    // The fold of the delivery counts its second record.
+    parents ??= new Set(rows.map(({ parent }) => parent));
+    if (!parents.has(row)) row.parent = delivery;
+  }
   return { columns, explanation, all: depthFirst(spans, rows), callCount, foreign, ofSpan };
 
   /** A second record of a call, or a library's span inside a query, has the row of that call. */
@@ -124,6 +133,21 @@ function foreignRows(explanation: Explanation, rows: readonly Row[], ofSpan: Row
   const isOtherDelivery = (row: Row): boolean =>
     shared.has(row.handler) && ofSpan[row.handler] !== row && senderOf(explanation, row.call!) < 0;
   return new Set(rows.filter((row) => foreign.has(row.span) || isOtherDelivery(row)));
+}
+
+/** Returns the row of the delivery that a poll or a second instrumentation records again, if that has its own arrow. */
+function deliveryRecordedBy<R extends Row>(
+  explanation: Explanation,
+  row: R,
+  ofSpan: readonly (R | undefined)[],
+): R | undefined {
+  const { spans } = explanation;
+  if (row.call?.kind !== 'delivery' || hasFlag(spans, row, SPAN_FLAG.failed)) return undefined;
+  const drawn = (messageBeside(explanation, row.span)?.deliveries ?? []).filter(
+    ({ span }) => ofSpan[span]?.call?.handler === span && spans.lane[span] === spans.lane[row.span],
+  );
+  const next = drawn.find(({ span }) => spans.start[span]! >= spans.start[row.span]!) ?? drawn.at(-1);
+  return next && ofSpan[next.span];
 }
 
 function createRowFactory(

@@ -16,6 +16,8 @@ export interface QueueMessage {
   readonly publishes: readonly Publish[];
   /** In order of their start. It is empty if no consumer is recorded. A span that handles a batch is in several messages. */
   readonly deliveries: readonly Delivery[];
+  /** The further spans that exchange it with the broker: second records of a publish or a delivery, polls and settlements. */
+  readonly otherSpans?: readonly number[] | undefined;
 }
 
 export interface Publish {
@@ -61,6 +63,8 @@ export interface MessageRepeat extends Pick<QueueMessage, 'name' | 'id'> {
   readonly numbers: readonly number[];
   readonly mayBeBroadcast: boolean;
   readonly largestBatch: number;
+  /** The number of deliveries whose batch failed in the work for another request. */
+  readonly failedForOthers?: number | undefined;
   /** The first operation that failed between two publishes. */
   readonly failure: (Named & { readonly span: number; readonly error: SpanError }) | undefined;
   /** The deliveries of which only the calls are recorded, and the lane or the service that made those calls. */

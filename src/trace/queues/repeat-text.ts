@@ -20,8 +20,11 @@ export function batchText({ largestBatch }: MessageRepeat): string {
 }
 
 /** Returns the sentences that say what the counts rest on. */
-export function evidenceSentences({ delivered, numbers, missing, mayBeBroadcast }: MessageRepeat): string[] {
+export function evidenceSentences(repeat: MessageRepeat): string[] {
+  const { delivered, numbers, missing, mayBeBroadcast, failedForOthers = 0 } = repeat;
   const sentences: string[] = [];
+  if (failedForOthers > 0)
+    sentences.push(`${grouped(failedForOthers)} of those batches failed in the work for another request.`);
   const unrecorded = delivered - numbers.length - (missing?.numbers.length ?? 0);
   if (missing !== undefined) {
     const [first, ...others] = missing.numbers;

@@ -174,6 +174,8 @@ export interface SharedOccurrence {
   readonly batches: readonly string[];
   /** True if a span of the problem names the message or an identifier of this request. */
   readonly isOwn: boolean;
+  /** True if the text of the error has an identifier of this request. That is only a hint for the order of a list. */
+  readonly isNamedInError?: boolean;
   /** The number of failed spans in the problem. A bad message is in more failed deliveries than the others. */
   readonly failures: number;
 }

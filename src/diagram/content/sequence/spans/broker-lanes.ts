@@ -18,14 +18,17 @@ export interface SpanContent extends SequenceContent {
 }
 
 export function withBrokerLanes(frame: TextFrame, explanation: Explanation, content: SequenceContent): SpanContent {
-  const { parties } = brokersOf(frame.scene.columns, explanation);
+  const { deliveries, parties } = brokersOf(frame.scene.columns, explanation);
   const nodes = nodesIn(frame);
   const partyAt = (lane: number): number => nodes[lane] ?? lane - nodes.length;
   const statements = content.statements.map((statement) => onLanes(statement, partyAt));
   const arrows = statements.filter((statement) => statement.is === 'arrow');
   const used = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   // The lane of a broker replaces the one that the trace has inferred for its queue.
-  const kept = nodes.filter((node) => used.has(node) || parties.at(node).icon !== 'queue');
+  const sources = new Set(Array.from(deliveries.values(), ({ from }) => from));
+  const isQueue = ({ icon, service }: Party, node: number): boolean =>
+    icon === 'queue' || (service === undefined && sources.has(node));
+  const kept = nodes.filter((node) => used.has(node) || !isQueue(parties.at(node), node));
   const order = kept.length + used.size === 0 ? nodes : withDrawnParties(parties, kept, arrows);
   const lanes = new Map(order.map((party, lane) => [party, lane]));
   const laneOf = (party: number): number => lanes.get(party) ?? 0;

@@ -22,6 +22,8 @@ interface Brokers {
   readonly publishes: ReadonlyMap<number, Call>;
   readonly deliveries: ReadonlyMap<number, Call>;
   readonly replies: ReadonlyMap<number, Call>;
+  /** The other calls to a broker, such as an acknowledgement. Their replies are in `replies` too. */
+  readonly settlements: ReadonlyMap<number, Call>;
 }
 
 const NO_PEER = { id: '', lane: NO_LANE };
@@ -30,13 +32,16 @@ const indexes = new WeakMap<SpanTable, Brokers>();
 export function brokersOf(columns: Scene['columns'], explanation: Explanation): Brokers {
   if (!indexes.has(explanation.spans)) {
     const calls = callsOf(columns, explanation);
+    const parties = createParties(columns, explanation);
+    const toBrokers = calls.filter((call) => call.kind !== 'call' || parties.endsOf(call)[1] !== call.to);
     const indexed = (kind: Call['kind'], event: 'request' | 'response'): Map<number, Call> =>
-      new Map(calls.flatMap((call) => (call.kind === kind && call[event] >= 0 ? [[call[event], call]] : [])));
+      new Map(toBrokers.flatMap((call) => (call.kind === kind && call[event] >= 0 ? [[call[event], call]] : [])));
     indexes.set(explanation.spans, {
-      parties: createParties(columns, explanation),
+      parties,
       publishes: indexed('publish', 'request'),
       deliveries: indexed('delivery', 'request'),
-      replies: indexed('publish', 'response'),
+      replies: new Map([...indexed('publish', 'response'), ...indexed('call', 'response')]),
+      settlements: indexed('call', 'request'),
     });
   }
   return indexes.get(explanation.spans)!;
@@ -49,7 +54,7 @@ export function withBrokerLines(
   lines: readonly MessageLine[],
 ): MessageLine[] {
   const { axis, lanes, scene } = frame;
-  const { deliveries, parties, publishes, replies } = brokersOf(scene.columns, explanation);
+  const { deliveries, parties, publishes, replies, settlements } = brokersOf(scene.columns, explanation);
   if (publishes.size + deliveries.size === 0) return [...lines];
   const laneOf = (party: number): number => Math.max(laneIndexOf(lanes, party), NO_LANE);
   const brokerLane = (party: number): number => lanes.count + party;
@@ -73,6 +78,9 @@ export function withBrokerLines(
     const [answered, call] = [replies.get(request), deliveries.get(request)];
     if (answered !== undefined && line.is === 'arrow')
       return { ...line, from: brokerLane(parties.endsOf(answered)[1]) };
+    const settlement = settlements.get(request);
+    if (settlement !== undefined && line.is === 'arrow')
+      return { ...line, to: brokerLane(parties.endsOf(settlement)[1]) };
     if (call === undefined) return publishes.has(request) ? [] : line;
     if (message.event === message.send || message.receiver.lane === NO_LANE) return [];
     const delivery = { ...message, send: -1, sender: NO_PEER, isDelayed: false };

@@ -3,6 +3,7 @@
  * broker, or the client of a request. Such a lane has a number above those of the nodes.
  */
 import type { Call } from '../../../../trace/incident/incident';
+import { messageBeside } from '../../../../trace/incident/message-spans';
 import { SPAN_FLAG } from '../../../../trace/span-report/explanation';
 import type { Explanation } from '../../../../trace/span-report/explanation';
 import type { Scene } from '../../../scene/scene';
@@ -50,7 +51,8 @@ export function createParties(columns: Scene['columns'], explanation: Explanatio
       const { from, kind, to } = call;
       if (kind === 'publish') return [from, brokerOf(call, to)];
       if (kind === 'delivery') return [brokerOf(call, from), to];
-      return [from < 0 ? client() : from, to];
+      const settled = call.handler < 0 ? messageBeside(explanation, call.span) : undefined;
+      return [from < 0 ? client() : from, settled === undefined ? to : partyNamed(settled.broker, 'queue')];
     },
   };
 }
@@ -64,6 +66,7 @@ function nodeParties(columns: Scene['columns'], { spans, messages }: Explanation
     if ((spans.flags[span]! & SPAN_FLAG.query) !== 0) stores.add(spans.peerLane[span]!);
     if ((spans.flags[span]! & SPAN_FLAG.enqueue) !== 0) queues.add(spans.peerLane[span]!);
   }
+  for (const { otherSpans = [] } of messages) for (const span of otherSpans) queues.add(spans.peerLane[span]!);
   const brokers = new Set(messages.map(({ broker }) => broker));
   return columns.nodes.map((_, node) => {
     const name = laneName(columns, node, ({ length }) => length <= MAX_NAME_CHARS);

@@ -2,6 +2,7 @@
 import { addTo } from '../../../../base/structures/collections';
 import { grouped } from '../../../../base/wording/count';
 import type { Call } from '../../../../trace/incident/incident';
+import { messageBeside } from '../../../../trace/incident/message-spans';
 import type { Delivery, QueueMessage } from '../../../../trace/queues/queue-message';
 import type { Explanation } from '../../../../trace/span-report/explanation';
 import { labelOf } from '../../../../trace/trace';
@@ -44,8 +45,13 @@ export function queueLabel(
   // A batch has an arrow for each of its messages whose publish is in the trace.
   const sender = explanation.spanOfEvent[call.request];
   const own = all.find(([, { publish }]) => publish === sender) ?? all[0];
-  if (own === undefined) return { broker: undefined, name: labelOf(columns, call.request), remarks: [] };
-  return { broker: own[0].broker, name: own[0].name, remarks: deliveryRemarks(...own, equal) };
+  if (own !== undefined) return { broker: own[0].broker, name: own[0].name, remarks: deliveryRemarks(...own, equal) };
+  const message = messageBeside(explanation, call.span);
+  if (message === undefined) return { broker: undefined, name: labelOf(columns, call.request), remarks: [] };
+  if (call.kind === 'publish') return publishLabel([message], call.span);
+  // A poll that names no message is drawn where it starts, which may precede the publish.
+  if (sender === call.span) return { broker: message.broker, name: labelOf(columns, call.request), remarks: [] };
+  return { broker: message.broker, name: message.name, remarks: ['same delivery'] };
 }
 
 export function missingHandlers({ messages }: Explanation): MissingHandler[] {
