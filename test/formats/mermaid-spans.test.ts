@@ -52,7 +52,7 @@ test('gives a call with a note its own row', () => {
 
 test('says how long the caller of a call that timed out has waited', () => {
   const trace = recorded('checkout-timeout.otlp.jsonl');
-  expect(sourceOf(trace)).toMatch(/no response after 301 ms[^]*-x\w+: 200, .* too late/);
+  expect(sourceOf(trace)).toMatch(/no response after 301 ms[^]*-x\w+: late reply: 200.* after the call ended/);
   expect(sourceOf(trace, { story: false })).toMatch(/POST \/charge #10005; failed after 301 ms/);
 });
 

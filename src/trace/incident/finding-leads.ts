@@ -3,32 +3,44 @@ import { grouped } from '../../base/wording/count';
 import { formatDuration } from '../../base/wording/duration';
 import { truncatedLine } from '../../base/wording/text';
 import { timesText } from '../queues/repeat-text';
-import type { Explanation, Finding, RetryFinding, SpanError } from '../span-report/explanation';
+import type { Explanation, Finding, RetryFinding } from '../span-report/explanation';
 import { presentationOf } from '../span-report/finding-kinds';
 import { runsInOrder } from '../span-report/finding-spans';
 import { isInFocus } from '../span-report/focus';
-import { findingText, verdictWords } from '../span-report/text';
+import { verdictWords } from '../span-report/text';
+import { barText } from './bar-text';
 import { lessonOf } from './finding-lessons';
 import type { Lead } from './incident';
 import { recordedSpans } from './message-spans';
+import { failsEveryDelivery } from './related-findings';
 
 type Mark = Pick<Lead, 'marked' | 'label'> & Partial<Lead>;
 
 const MAX_WRITE_CHARS = 32;
-const NO_ERROR: SpanError = { type: undefined, message: undefined };
 
 export function findingLead(explanation: Explanation, index: number): Lead {
   const finding = explanation.findings[index]!;
   const mark = repeatedWriteMark(explanation, finding) ?? markOf(finding);
   const lead: Lead = {
-    sentence: findingText(briefFinding(finding)),
-    tone: presentationOf(finding).icon === 'info' ? 'neutral' : 'problem',
+    sentence: barText(explanation, finding),
+    tone: toneOf(finding),
     note: lessonOf(finding),
     ...mark,
     spans: [...(mark.spans ?? []), ...recordedSpans(explanation, finding), ...publishSpans(explanation, finding)],
   };
   if (isInFocus(explanation, lead.marked.span)) return lead;
   return { ...lead, marked: { ...lead.marked, span: finding.spans.find((span) => isInFocus(explanation, span))! } };
+}
+
+/** The ring of a successful retry is on the success, so it gets no cross. */
+function toneOf(finding: Finding): Lead['tone'] {
+  if (presentationOf(finding).icon === 'info') return 'neutral';
+  return finding.kind === 'retry' && !finding.operations?.length && succeedsAtLast(finding) ? 'statement' : 'problem';
+}
+
+function succeedsAtLast({ ok, attempts, delivery, queued }: RetryFinding): boolean {
+  if (!ok || queued === undefined) return ok;
+  return delivery?.successes === 1 && attempts[0]!.result === 'failed' && queued.numbers.at(-1) === queued.delivered;
 }
 
 /** Returns the publishes of a repeated message, and the failure between them. */
@@ -84,7 +96,7 @@ function markOf(finding: Finding): Mark {
       };
     case 'retry':
       return {
-        marked: { span: last, at: finding.queued ? 'start' : 'end' },
+        marked: { span: last, at: finding.queued && !failsEveryDelivery(finding) ? 'start' : 'end' },
         label: retryLabel(finding),
         spans: finding.single?.write?.spans ?? [],
         executions: spans,
@@ -102,26 +114,19 @@ function markOf(finding: Finding): Mark {
   }
 }
 
-function retryLabel({ spans: { length }, ok, delivery, queued, isProven, isRerun }: RetryFinding): string {
+function retryLabel(finding: RetryFinding): string {
+  const { ok, delivery, queued, isProven, isRerun, isSuccessAssumed } = finding;
+  const { length } = finding.spans;
   if (queued !== undefined) {
     const isRedelivered = delivery !== undefined && !queued.isOncePerPublish;
     if (!isRedelivered) return `published ${timesText(queued.published)}`;
+    if (length > 1 && failsEveryDelivery(finding))
+      return length === 2 ? 'neither delivery succeeds' : `none of ${grouped(length)} deliveries succeeds`;
+    if (succeedsAtLast(finding) && !queued.mayBeBroadcast && isSuccessAssumed !== true)
+      return `delivery ${grouped(queued.delivered)} succeeds`;
     return `${queued.mayBeBroadcast ? 'may be delivered' : 'delivered'} ${timesText(queued.delivered)}`;
   }
   const noun = isProven ? 'attempt' : isRerun === true ? 'run' : 'call';
   if (ok) return `${noun} ${grouped(length)} succeeds`;
   return length === 2 ? `neither ${noun} succeeds` : `none of ${grouped(length)} ${noun}s succeeds`;
-}
-
-/** A bar names one write. It omits the ID of a message, and the results that the rows of attempts show. */
-function briefFinding(whole: Finding): Finding {
-  const failure = whole.queued?.failure && { ...whole.queued.failure, error: NO_ERROR };
-  const queued = whole.queued && { ...whole.queued, id: undefined, failure };
-  const finding = { ...whole, operations: whole.operations?.slice(0, 1), queued };
-  if (finding.kind !== 'retry') return finding;
-  return {
-    ...finding,
-    callee: finding.attempts[0]!.peer === undefined ? finding.callee : undefined,
-    attempts: [{ peer: undefined, result: 'succeeded', error: NO_ERROR }],
-  };
 }

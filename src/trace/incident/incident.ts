@@ -44,12 +44,13 @@ export interface DrawnCall extends Call {
   readonly isContext: boolean;
   /** The short error to print at this row. Each error is printed once, so a further failure has none. */
   readonly reason?: string | undefined;
+  /** For such a failure: the words that replace a bare “failed”, such as “same error”. */
+  readonly furtherReason?: string | undefined;
 }
 
 /** A span without an arrow that gets a row on its lane, such as a job, a failed function or a wait for a pool. */
-export interface DrawnWork {
+export interface DrawnWork extends Pick<DrawnCall, 'reason' | 'furtherReason'> {
   readonly span: number;
-  readonly reason?: string | undefined;
 }
 
 /** Each call that is not drawn is in exactly one fold. */

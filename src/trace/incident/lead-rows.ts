@@ -1,10 +1,11 @@
 /** Chooses the rows of a picture with a lead: first its evidence, and then as much context as a screen holds. */
-import { SPAN_FLAG } from '../span-report/explanation';
+import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
 import { findingKind } from '../span-report/finding-kinds';
 import { operationOf } from './choice';
 import type { Choice, Size } from './choice';
 import type { Lead } from './incident';
 import { missingHandlerOf, recordedSpans } from './message-spans';
+import { writesNamedBy } from './related-findings';
 import { durationOf, hasFlag, pathTo } from './rows';
 import type { Row, Rows } from './rows';
 
@@ -27,7 +28,7 @@ const SLOW_SHARE = 0.25;
 const SLOW_US = 100_000;
 const ENDS_TRANSACTION = SPAN_FLAG.commits | SPAN_FLAG.rollsBack;
 
-/** Returns the rows that are evidence. The other chosen rows are context. */
+/** Returns the rows that are evidence, with each write that a finding calls repeated or late. The other chosen rows are context. */
 export function chooseLeadRows(all: Rows, lead: Lead, choice: Choice): Set<Row> {
   const named = rowsAt(all, [...lead.spans, ...(lead.numbered ?? [])]);
   const own = [...named, ...callsOfMissingHandlers(all, lead)];
@@ -42,8 +43,14 @@ export function chooseLeadRows(all: Rows, lead: Lead, choice: Choice): Set<Row> 
   for (const { rows, isNear, costsOnlyTime } of others) if (isNear && !costsOnlyTime) choice.offer(rows, FULL);
   const evidence = new Set(choice.rows);
   const subjects = own.filter((row) => evidence.has(row) && (row.call?.kind !== 'publish' || row === marked));
-  chooseContext(all, callsBeside(all, subjects, evidence), others, choice);
-  return evidence;
+  const beside = callsBeside(all, subjects, evidence);
+  const writes = new Set(rowsAt(all, all.explanation.findings.slice(0, MAX_OTHER_FINDINGS).flatMap(writesNamedBy)));
+  choice.offerGroups(
+    beside.filter((row) => writes.has(row)),
+    FULL,
+  );
+  chooseContext(all, beside, others, choice);
+  return new Set([...evidence, ...writes]);
 }
 
 /** `beside` are the other calls of the lead's handlers. Each offer is less important than the one before it. */
@@ -58,7 +65,7 @@ function chooseContext(all: Rows, beside: readonly Row[], others: readonly Other
   const forwarded = all.ofSpan[root]?.children.filter(({ call }) => call !== undefined) ?? [];
   if (forwarded.length === 1) choice.offer(forwarded, CALM);
   for (const { rows, costsOnlyTime } of others) if (costsOnlyTime) choice.offer(rows, FULL);
-  offer((row) => !hasFlag(spans, row, SPAN_FLAG.query), CALM);
+  offer((row) => !hasFlag(spans, row, SPAN_FLAG.query | SPAN_FLAG.setup), CALM);
   const [slowest] = time;
   if (slowest && slowest.us > Math.max(SLOW_US, summary.us * SLOW_SHARE))
     choice.offer(rowsAt(all, [slowest.span]), CALM);
@@ -72,7 +79,7 @@ function chooseContext(all: Rows, beside: readonly Row[], others: readonly Other
     undelivered.flatMap(({ children }) => children),
     CALM,
   );
-  offer((row) => !hasFlag(spans, row, SPAN_FLAG.begins | SPAN_FLAG.besideStatement), SMALL);
+  offer((row) => !hasFlag(spans, row, SPAN_FLAG.begins | SPAN_FLAG.besideStatement | SPAN_FLAG.setup), SMALL);
 }
 
 /** A finding is near if it has a row of the lead's paths, or a call of their handlers. Another consumer is not near. */
@@ -94,11 +101,20 @@ function callsBeside(all: Rows, subjects: readonly Row[], evidence: ReadonlySet<
     const shown = operationsOf(children.filter((row) => evidence.has(row)));
     const isCounted = (operation: string): boolean => counted.has(operation) || shown.has(operation);
     // The calls of a missing handler are below its publish, beside the deliveries to other consumers.
-    const isCall = ({ call }: Row): boolean => call !== undefined && call.kind !== 'delivery';
+    const isCall = (row: Row): boolean =>
+      row.call !== undefined && row.call.kind !== 'delivery' && !isTransport(all, row);
     return children.filter(
       (row) => isCall(row) && !evidence.has(row) && !all.foreign.has(row) && !isCounted(operationOf(all, row)),
     );
   });
+}
+
+/** A queue on top of a store publishes with commands of that store. The arrow of the publish stands for them. */
+function isTransport({ explanation: { spans } }: Rows, row: Row): boolean {
+  const isInPublish = spans.role[spans.parent[row.span]!] === SPAN_ROLE.producer;
+  return (
+    isInPublish && hasFlag(spans, row, SPAN_FLAG.query) && !hasFlag(spans, row, SPAN_FLAG.failed | SPAN_FLAG.orphan)
+  );
 }
 
 /** A handler without a span is visible only by a call. A numbered write is such a call. */

@@ -1,16 +1,23 @@
 /** Decides which finding a picture marks at first, and whether a trace opens as that picture or as its timeline. */
 import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
 import type { Explanation, Finding } from '../span-report/explanation';
-import { findingKind, isNeutral } from '../span-report/finding-kinds';
+import { findingKind, isNeutral, verdictOf } from '../span-report/finding-kinds';
 import { opensOnFinding } from '../span-report/selection';
+import { failsEveryDelivery, retryBehind } from './related-findings';
 
 /** A repeated write comes first, even before the error of a failed request, because that error is not its worst effect. */
 export function openingFinding(explanation: Explanation): number | undefined {
   const { together, findings } = explanation;
   if (together !== undefined) return together.lead === undefined && findings.length > 0 ? 0 : undefined;
   const repeat = findings.findIndex(({ operations = [] }) => operations.length > 0 && !isNeutral(operations));
-  if (repeat >= 0) return repeat;
+  if (repeat >= 0) return failedMessageBehind(explanation, findings[repeat]!) ?? repeat;
   return opensOnFinding(explanation) ? 0 : undefined;
+}
+
+/** A message that was never handled is a certain loss. It precedes a write that its deliveries only may have repeated. */
+function failedMessageBehind(explanation: Explanation, repeat: Finding): number | undefined {
+  const retry = verdictOf(repeat) === 'maybe-written-twice' ? retryBehind(explanation, repeat) : undefined;
+  return retry !== undefined && failsEveryDelivery(retry) ? explanation.findings.indexOf(retry) : undefined;
 }
 
 /** The timeline is the better first view for latency, loops and ordinary errors, which have no order to follow. */

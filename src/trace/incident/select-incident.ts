@@ -10,7 +10,7 @@ import type { DrawnCall, Incident, IncidentOptions, IncidentResult, Lead } from 
 import { chooseLeadRows, forceWithPath, isSlowCall } from './lead-rows';
 import { missingHandlerOf } from './message-spans';
 import { SCREEN, chooseOverviewRows, contentRows } from './overview-rows';
-import { reasonsOf } from './reasons';
+import { furtherReasonsOf, reasonsOf } from './reasons';
 import { foldRepeats } from './repeats';
 import type { RepeatRules } from './repeats';
 import { eventAt, eventsOfRow, rowAtEvent } from './row-events';
@@ -18,6 +18,8 @@ import { durationOf, rowsOf } from './rows';
 import type { Row, Rows } from './rows';
 import { incidentSteps } from './steps';
 import { chooseTogetherRows, interruptedRows, relatedInTime, withInterleaving } from './together-rows';
+
+type RowError = Pick<DrawnCall, 'reason' | 'furtherReason'>;
 
 /** Of more attempts or runs than this, those between the first and the last may be folded. */
 const MAX_SEPARATE_RUNS = 4;
@@ -47,16 +49,18 @@ export function selectIncident(columns: Columns, explanation: Explanation, optio
   const { drawn } = outline;
   const folded = foldedRows(all, outline, isHidden);
   const reasons = reasonsOf(all, drawn, lead);
+  const further = furtherReasonsOf(all, drawn, reasons);
+  const errorOf = (row: Row): RowError => ({ reason: reasons.get(row), furtherReason: further.get(row) });
   const eventsOf = (row: Row): number[] => eventsOfRow(all, row);
   const events = [...new Set([...drawn.flatMap(eventsOf), ...pinned])].sort((a, b) => a - b);
   const drawnLanes = new Set(drawn.flatMap((row) => lanesOf(all, row)));
   const foldedLanes = new Set([...folded.values()].flat().flatMap((row) => lanesOf(all, row)));
   const result = lead && resultOf(all, lead, drawn);
-  const calls = drawnCalls(all, drawn, lead, evidence, reasons);
+  const calls = drawnCalls(all, drawn, lead, evidence, errorOf);
   return {
     events,
     calls: together === undefined ? calls : relatedInTime(all, together, calls),
-    work: drawn.filter(({ call }) => !call).map((row) => ({ span: row.span, reason: reasons.get(row) })),
+    work: drawn.filter(({ call }) => !call).map((row) => ({ span: row.span, ...errorOf(row) })),
     folds: foldsOf(all, together ? withInterleaving(all, together, choice.rows, outline) : outline, folded, eventsOf),
     callCount: all.callCount,
     foldedLanes: [...foldedLanes].filter((lane) => lane >= 0 && !drawnLanes.has(lane)).sort((a, b) => a - b),
@@ -109,13 +113,13 @@ function drawnCalls(
   drawn: readonly Row[],
   { numbered = [], executions = [] }: Partial<Lead> = {},
   evidence: ReadonlySet<Row> | undefined,
-  reasons: ReadonlyMap<Row, string>,
+  errorOf: (row: Row) => RowError,
 ): DrawnCall[] {
   const ordinals = new Map(numbered.map((span, n) => [all.ofSpan[span], n + 1]));
   const executionOf = createExecutionFinder(all, executions);
   return drawn
     .flatMap((row) => {
-      const facts = { ordinal: ordinals.get(row), execution: executionOf(row), reason: reasons.get(row) };
+      const facts = { ordinal: ordinals.get(row), execution: executionOf(row), ...errorOf(row) };
       return row.call === undefined ? [] : [{ ...row.call, ...facts, isContext: evidence?.has(row) === false }];
     })
     .sort((a, b) => a.request - b.request || Number(a.kind === 'delivery') - Number(b.kind === 'delivery'));

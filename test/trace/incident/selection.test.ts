@@ -164,5 +164,5 @@ it('stays legible with 200 services, and an error of 10,000 characters', () => {
   const { lanes, result, captions, calls, work } = pictureOf(chain({ failed: true, message: 'no row '.repeat(1430) }));
   expect(lanes).toBeLessThanOrEqual(8);
   expect(Math.max(...[result!.sentence, ...captions].map(({ length }) => length))).toBeLessThan(450);
-  expect([...calls, ...work].flatMap(({ reason }) => reason ?? [])).toEqual([]);
+  expect([...calls, ...work].flatMap(({ reason }) => reason ?? [])).toEqual([expect.stringMatching(/^.{1,90}$/)]);
 });

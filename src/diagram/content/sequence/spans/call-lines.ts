@@ -50,7 +50,8 @@ export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
     const remark = !hasInnerLines && isLong(context, call) ? spanDuration(context, span) : undefined;
     return [requestLine(context, call, { status, remark, events })];
   }
-  const failure = call.reason === undefined && isErrorStatus(status) ? undefined : failureText(call.reason);
+  const reason = call.reason ?? call.furtherReason;
+  const failure = call.reason === undefined && isErrorStatus(status) ? undefined : failureText(reason);
   const look = { colour: failureColour(context, failed), hasFailed: isUnrecovered(context.explanation.spans, failed) };
   if (!hasInnerLines) {
     const remark = isLong(context, call) ? spanDuration(context, span) : undefined;
@@ -63,7 +64,7 @@ export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   const hasReply = call.response >= 0 || (call.kind === 'call' && call.from < 0);
   const end = hasReply
     ? replyLine(context, call, paragraphs)
-    : endNote(context, call.handler, call.reason === undefined ? ['✕ handler fails'] : paragraphs);
+    : endNote(context, call.handler, reason === undefined ? ['✕ handler fails'] : paragraphs);
   return [requestLine(context, call, {}), { ...end, line: { ...end.line, ...look } }];
 }
 
@@ -73,7 +74,7 @@ function waitingLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   const hasFailed = hasSpanFlag(context, span, 'failed');
   const paragraphs = [
     `${requestPrefix(context, span)}after ${spanDuration(context, span)}`,
-    ...(hasFailed ? [failureText(reason)] : []),
+    ...(hasFailed ? [failureText(reason ?? call.furtherReason)] : []),
   ];
   const [request, reply] = [requestLine(context, call, {}), replyLine(context, call, paragraphs)];
   const wait: BarStart = { party: call.from, until: reply.rank, look: 'waiting', colour: runColour(context, call) };
@@ -112,8 +113,12 @@ function abandonedLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   const lateUs = handler < 0 ? 0 : spans.end[handler]! - spans.end[span]!;
   const { kind, partner } = context.scene.columns;
   if (response < 0 || (lateUs <= 0 && kind[partner[response]!] !== KIND.lose)) return lines;
-  const fate = lateUs > 0 ? `${formatDuration(lateUs)} too late` : 'lost';
-  const reply = replyLine(context, call, [`${statusOf(context, call) ?? NO_STATUS}, ${fate}`]);
+  const name = [`${lateUs > 0 ? 'late' : 'lost'} reply`, statusOf(context, call)].filter(Boolean).join(': ');
+  const reply = replyLine(
+    context,
+    call,
+    lateUs > 0 ? [name, `${formatDuration(lateUs)} after the call ended`] : [name],
+  );
   return [...lines, { ...reply, arrival: undefined, line: { ...(reply.line as Arrow), fate: 'lost' } }];
 }
 
@@ -151,7 +156,7 @@ function requestLine(
     .join(', ');
   const parts = [status === undefined ? name : `${name} → ${status}`, remarks].filter(Boolean);
   // An error has its own line, whereas a bare failure is one more remark.
-  const errors = failure !== undefined && call.reason !== undefined ? [failure] : [];
+  const errors = failure !== undefined && (call.reason ?? call.furtherReason) !== undefined ? [failure] : [];
   if (failure !== undefined && errors.length === 0) parts.push(failure);
   const colour = runColour(context, call);
   const line: Arrow = {

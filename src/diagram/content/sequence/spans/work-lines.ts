@@ -23,7 +23,7 @@ import type { LineContext } from './line-context';
 import type { BarStart, PlacedLine } from './placed-lines';
 import { missingHandlers } from './queue-labels';
 
-export function workLines(context: LineContext, { reason, span }: DrawnWork): PlacedLine[] {
+export function workLines(context: LineContext, { furtherReason, reason, span }: DrawnWork): PlacedLine[] {
   const { explanation, rankOf, timeOf } = context;
   const { spans } = explanation;
   const [lane, first, last] = [spans.lane[span]!, spans.firstEvent[span]!, spans.lastEvent[span]!];
@@ -40,13 +40,14 @@ export function workLines(context: LineContext, { reason, span }: DrawnWork): Pl
       to: lane,
       isContext: false,
       reason,
+      furtherReason,
     });
   const name = requestPrefix(context, span) + shortLabel(spanLabel(spans, span));
   const hasFailed = hasSpanFlag(context, span, 'failed');
   const fold = context.foldIn(span);
   const signs = { fold };
   const isHandler = context.hasInnerLines(span) || fold !== undefined;
-  const outcome = hasFailed || reason !== undefined ? [failureText(reason)] : [];
+  const outcome = hasFailed || reason !== undefined ? [failureText(reason ?? furtherReason)] : [];
   const failure = outcome.length > 0 && { colour: failureColour(context, span), hasFailed: isUnrecovered(spans, span) };
   const summary = [
     [name, isLong(context, { kind: 'call', span }) && spanDuration(context, span)].filter(Boolean).join(' · '),
