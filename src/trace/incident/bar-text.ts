@@ -9,7 +9,8 @@ import { ownName } from '../span-report/party-names';
 import { shortReason } from '../span-report/short-reason';
 import { findingPhrase, findingText, hasOnlyStatus, shortErrorLine, shortName } from '../span-report/text';
 import { hasTimes } from '../span-report/tree-rows';
-import { failsEveryDelivery, lateWorkOf, retryBehind } from './related-findings';
+import { messageSpanOf } from './message-spans';
+import { failsEveryDelivery, lateReturnOf, lateWorkOf, retryBehind } from './related-findings';
 
 const MAX_ERROR_CHARS = 120;
 const MAX_WRITES = 2;
@@ -49,9 +50,21 @@ function failureText(explanation: Explanation, whole: FailureFinding): string {
   const late = lateWorkOf(explanation, finding.spans);
   return sentences(
     `${origin}${after}`.trimEnd(),
-    late === undefined ? warning : findingText(briefFinding(late)),
+    late === undefined ? (lateReturnText(explanation, whole) ?? warning) : findingText(briefFinding(late)),
     isQuoted ? `Statement: ${shortName(whole.name)}` : undefined,
   );
+}
+
+function lateReturnText(explanation: Explanation, finding: FailureFinding): string | undefined {
+  const late = lateReturnOf(explanation, finding);
+  if (late === undefined) return undefined;
+  const { spans } = explanation;
+  const { consumer, delivery } = late;
+  const messageAt = (span: number): string =>
+    `${shortName(messageSpanOf(explanation, span)?.message.name ?? '')} message`.trim();
+  const later = formatDuration(spans.start[delivery]! - spans.end[finding.spans[0]!]!);
+  const running = `${ownName(spans, [consumer])} was still handling the ${messageAt(consumer)}.`;
+  return `${running} Its ${messageAt(delivery)} reached ${ownName(spans, [delivery])} ${later} later.`;
 }
 
 function publishCause({ spans }: Explanation, { queued }: Finding): string | undefined {

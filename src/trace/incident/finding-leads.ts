@@ -12,7 +12,7 @@ import { barText } from './bar-text';
 import { lessonOf } from './finding-lessons';
 import type { Lead } from './incident';
 import { recordedSpans } from './message-spans';
-import { failsEveryDelivery } from './related-findings';
+import { failsEveryDelivery, lateReturnOf } from './related-findings';
 
 type Mark = Pick<Lead, 'marked' | 'label'> & Partial<Lead>;
 
@@ -20,7 +20,7 @@ const MAX_WRITE_CHARS = 32;
 
 export function findingLead(explanation: Explanation, index: number): Lead {
   const finding = explanation.findings[index]!;
-  const mark = repeatedWriteMark(explanation, finding) ?? markOf(finding);
+  const mark = repeatedWriteMark(explanation, finding) ?? lateReturnMark(explanation, finding) ?? markOf(finding);
   const lead: Lead = {
     sentence: barText(explanation, finding),
     tone: toneOf(finding),
@@ -61,6 +61,13 @@ function repeatedWriteMark({ spans }: Explanation, { operations: [operation] = [
     numbered,
     executions: operation.executions.toSorted((a, b) => spans.start[a]! - spans.start[b]!),
   };
+}
+
+function lateReturnMark(explanation: Explanation, finding: Finding): Mark | undefined {
+  const late = lateReturnOf(explanation, finding);
+  if (late === undefined) return undefined;
+  const { consumer, delivery } = late;
+  return { marked: { span: delivery, at: 'start' }, label: 'arrives after the failure', spans: [consumer, delivery] };
 }
 
 function markOf(finding: Finding): Mark {

@@ -65,7 +65,7 @@ function chooseContext(all: Rows, beside: readonly Row[], others: readonly Other
   const forwarded = all.ofSpan[root]?.children.filter(({ call }) => call !== undefined) ?? [];
   if (forwarded.length === 1) choice.offer(forwarded, CALM);
   for (const { rows, costsOnlyTime } of others) if (costsOnlyTime) choice.offer(rows, FULL);
-  offer((row) => !hasFlag(spans, row, SPAN_FLAG.query | SPAN_FLAG.setup), CALM);
+  offer((row) => !hasFlag(spans, row, SPAN_FLAG.query), CALM);
   const [slowest] = time;
   if (slowest && slowest.us > Math.max(SLOW_US, summary.us * SLOW_SHARE))
     choice.offer(rowsAt(all, [slowest.span]), CALM);
@@ -79,7 +79,7 @@ function chooseContext(all: Rows, beside: readonly Row[], others: readonly Other
     undelivered.flatMap(({ children }) => children),
     CALM,
   );
-  offer((row) => !hasFlag(spans, row, SPAN_FLAG.begins | SPAN_FLAG.besideStatement | SPAN_FLAG.setup), SMALL);
+  offer((row) => !hasFlag(spans, row, SPAN_FLAG.begins | SPAN_FLAG.besideStatement), SMALL);
 }
 
 /** A finding is near if it has a row of the lead's paths, or a call of their handlers. Another consumer is not near. */

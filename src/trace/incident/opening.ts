@@ -3,7 +3,7 @@ import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
 import type { Explanation, Finding } from '../span-report/explanation';
 import { findingKind, isNeutral, verdictOf } from '../span-report/finding-kinds';
 import { opensOnFinding } from '../span-report/selection';
-import { failsEveryDelivery, retryBehind } from './related-findings';
+import { failsEveryDelivery, lateReturnOf, retryBehind } from './related-findings';
 
 /** A repeated write comes first, even before the error of a failed request, because that error is not its worst effect. */
 export function openingFinding(explanation: Explanation): number | undefined {
@@ -25,6 +25,7 @@ export function opensAsSequence(explanation: Explanation): boolean {
   if (explanation.together !== undefined) return true;
   const finding = explanation.findings[openingFinding(explanation) ?? -1];
   if (finding === undefined || findingKind(finding).costsOnlyTime) return false;
+  if (lateReturnOf(explanation, finding) !== undefined) return true;
   return (
     explanation.findings.some(isRepeatOrTimeout) || finding.spans.slice(0, 1).some((span) => isInJob(explanation, span))
   );

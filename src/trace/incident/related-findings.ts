@@ -1,4 +1,5 @@
 /** Links the findings that are the cause and the effect of one incident. */
+import { SPAN_ROLE } from '../span-report/explanation';
 import type { Explanation, Finding, LateFinding, RetryFinding } from '../span-report/explanation';
 
 /** Returns the retry whose attempts ran the spans of a finding. Of nested retries, it is the innermost. */
@@ -25,6 +26,35 @@ export function lateWorkOf({ findings, spans }: Explanation, calls: readonly num
   return findings.find(
     (each): each is LateFinding => each.kind === 'late' && each.spans.some((span) => isCall.has(spans.parent[span]!)),
   );
+}
+
+/** The consumer of a message that a failed span published, and the delivery of its message back to that span's lane. */
+interface LateReturn {
+  readonly consumer: number;
+  readonly delivery: number;
+}
+
+/**
+ * Finds a request through a broker whose consumer was still running when the requester failed, and which then sent a
+ * message back. No span says that this message is a reply, so a picture states only the order.
+ */
+export function lateReturnOf({ messages, spans }: Explanation, finding: Finding): LateReturn | undefined {
+  if (finding.kind !== 'failure' || finding.spans.length > 1) return undefined;
+  const { end, lane, parent, role, start } = spans;
+  const failed = finding.spans[0]!;
+  const handlerAround = (span: number): number => {
+    let at = parent[span] ?? -1;
+    while (at >= 0 && at !== failed && role[at] !== SPAN_ROLE.consumer) at = parent[at]!;
+    return at;
+  };
+  const isRunning = (consumer: number): boolean => start[consumer]! < end[failed]! && end[consumer]! > end[failed]!;
+  return messages
+    .flatMap(({ deliveries }) => deliveries)
+    .filter(({ orphans, span }) => !orphans && lane[span] === lane[failed] && start[span]! > end[failed]!)
+    .map(({ publish, span }) => ({ consumer: handlerAround(publish), delivery: span }))
+    .find(
+      ({ consumer }) => lane[consumer] !== lane[failed] && isRunning(consumer) && handlerAround(consumer) === failed,
+    );
 }
 
 /** Returns whether each delivery of a message is recorded, and has failed. */

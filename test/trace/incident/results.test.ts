@@ -1,7 +1,7 @@
 /** What a picture marks, what its bar says, and how its rows name their errors. */
 import { expect, it } from 'vitest';
 import { findingLead } from '../../../src/trace/incident/finding-leads';
-import { openingFinding } from '../../../src/trace/incident/opening';
+import { openingFinding, opensAsSequence } from '../../../src/trace/incident/opening';
 import { selectIncident } from '../../../src/trace/incident/select-incident';
 import { explainedOf } from '../../../src/trace/span-report/explained';
 import type { Explanation } from '../../../src/trace/span-report/explanation';
@@ -105,4 +105,20 @@ it('marks that all deliveries failed, and still states the write that they may h
   const { label, sentence, tone } = pictureOf(deliveries(['no route', 'no route', 'no route'], 'INCR failures'));
   expect([label, tone]).toEqual(['none of 3 deliveries succeeds', 'problem']);
   expect(sentence).toMatch(/No delivery succeeded\..*may have written 3 times\.$/);
+});
+
+it.each([
+  [900, true],
+  [300, false],
+])('marks a message that returns at %i ms to a request that failed at 500 ms: %s', (ms, isMarked) => {
+  const attributes = { ...MESSAGE, 'messaging.destination.name': 'replies', 'messaging.message.id': 'm2' };
+  const { explanation, label, sentence } = pictureOf([
+    { ...ROOT, ms: [0, 500], failed: true, message: 'lookup timed out' },
+    PUBLISH,
+    { on: 'worker', kind: 'consumer', parent: 1, ms: [10, ms], attributes: MESSAGE },
+    { on: 'worker', kind: 'producer', parent: 2, ms: [ms - 3, ms - 1], attributes },
+    { on: 'web', kind: 'consumer', parent: 3, ms: [ms, ms + 1], attributes },
+  ]);
+  expect([opensAsSequence(explanation), label === 'arrives after the failure']).toEqual([isMarked, isMarked]);
+  expect(sentence.endsWith('Its replies message reached web 400 ms later.')).toBe(isMarked);
 });
