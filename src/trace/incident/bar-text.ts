@@ -19,7 +19,7 @@ const ADDRESS = /:\d+$|^[\d.]+$/;
 
 export function barText(explanation: Explanation, finding: Finding): string {
   if (finding.kind === 'failure') return failureText(explanation, finding);
-  if (finding.kind === 'recorded') return findingText({ ...finding, ...briefError(finding) });
+  if (finding.kind === 'recorded') return findingText(finding);
   const retry = retryBehind(explanation, finding);
   const { before, subject, after, warning = '', verdict } = findingPhrase(briefFinding(finding));
   const cause = publishCause(explanation, finding) ?? (retry && retryCause(explanation, retry));
@@ -36,10 +36,7 @@ export function barText(explanation: Explanation, finding: Finding): string {
 function failureText(explanation: Explanation, whole: FailureFinding): string {
   const { spans, statement, statementLabel } = explanation;
   const isQuoted = statementLabel !== undefined && whole.name === statement;
-  const isRaw = whole.timedOut && whole.status !== undefined && (shortErrorLine(whole) ?? '').length > MAX_ERROR_CHARS;
-  const outerError = whole.outerError && { ...whole.outerError, error: briefError(whole.outerError.error) };
-  const error = isRaw ? NO_ERROR : briefError(whole);
-  const finding = { ...whole, ...error, outerError, ...(isQuoted && { label: statementLabel }) };
+  const finding = { ...whole, ...(whole.timedOut && timeoutError(whole)), ...(isQuoted && { label: statementLabel }) };
   const { before, subject, after, warning = '' } = findingPhrase(finding);
   const { callee = '', caller, callers, cancellation, lane = finding.service, label, name } = finding;
   const isQuery = (spans.flags[finding.spans[0]!]! & SPAN_FLAG.query) !== 0;
@@ -53,6 +50,12 @@ function failureText(explanation: Explanation, whole: FailureFinding): string {
     late === undefined ? (lateReturnText(explanation, whole) ?? warning) : findingText(briefFinding(late)),
     isQuoted ? `Statement: ${shortName(whole.name)}` : undefined,
   );
+}
+
+/** The timeout is the reason, so a long error adds little to its status. Any other failure keeps the whole quotation. */
+function timeoutError(error: SpanError): SpanError {
+  const isLong = (shortErrorLine(error) ?? '').length > MAX_ERROR_CHARS;
+  return isLong && error.status !== undefined ? NO_ERROR : briefError(error);
 }
 
 function lateReturnText(explanation: Explanation, finding: FailureFinding): string | undefined {

@@ -50,7 +50,7 @@ test('Next tells the incident from its start, and another finding has another pi
   }
   await expect.poll(caption).toMatch(/^payments sends “INSERT charges” for the second time/);
   await view.page.getByRole('button', { name: /^shop called payments/ }).click();
-  await expect.poll(bar).toMatch(/^shop called payments/);
+  await expect.poll(bar).toMatch(/^A call from shop to payments .*shop called payments/);
   await expect.poll(picture).toContain('call 2 succeeds');
   await view.screenshot('incident-second-finding');
 });
