@@ -79,6 +79,10 @@ describe('the clock ruler', () => {
     expect(texts).toEqual(expect.arrayContaining(['150 ms ahead', 'jumps back 150 ms', 'correct']));
   });
 
+  test('says that a commit wait compares two intervals of one clock', () => {
+    expect(textsOf(footOf(lesson('clock-interval-wait')).foot!, Infinity)).toContain('own intervals do not overlap');
+  });
+
   test('follows a scenario of the user', () => {
     const texts = textsOf(footOf(skewed('{ node-2: { offset: -7ms } }')).foot!, Infinity);
     expect(texts).toEqual(expect.arrayContaining(['reads 5 ms', '7 ms behind', 'true time 12 ms', 'correct']));
@@ -104,16 +108,13 @@ describe('a tally', () => {
     expect(endingOf(lesson('quorum-majority')).match(/\S+: in both/g)).toEqual(Array(2).fill('replica-2: in both'));
   });
 
-  test('names the request of its own phase', () => {
-    expect(endingOf(lesson('cap-refuse'))).toMatch(/^left-1: (?!Get)/);
-  });
-
   test.each(['{ to: replica-1 }', '{ from: replica-1 }'])('says “lost” after the loss of %s', (message) => {
     expect(endingOf(written(3, `faults: [{ lose: ${message} }]`))).toContain('replica-1: lost');
   });
 
   test.each([
     ['two-phase commit, whose lanes have each vote', () => lesson('commit-in-doubt')],
+    ['a node that holds several rounds', () => lesson('raft-crash-before-commit')],
     ['more voters than seats', () => written(10)],
   ])('is not drawn for %s', (_, story) => {
     expect(footOf(story()).foot).toBeUndefined();
@@ -136,7 +137,7 @@ describe('at every step of every lesson', { tags: 'slow' }, () => {
   test('a foot keeps its place, has no overlapping texts, and reveals nothing', () => {
     const checked = ids.flatMap((id) => [350, 600, 1000].flatMap((widthPx) => checkLesson(lesson(id), widthPx)));
     expect(checked.flatMap(({ defects }) => defects)).toEqual([]);
-    expect(new Set(checked.map(({ id }) => id)).size).toBeGreaterThan(20);
+    expect(new Set(checked.map(({ id }) => id)).size).toBeGreaterThan(10);
   });
 
   function checkLesson(story: Story, widthPx: number): { id: string; defects: string[] }[] {

@@ -117,7 +117,9 @@ function drawMark(mark: ClockMark, line: Line, row: readonly ClockMark[], compar
   const isCompared = comparison === undefined ? isLatest : mark === comparison.earlier || mark === comparison.later;
   const drawn = drawInterval(mark, line, isLatest && isCompared, isCompared);
   if (mark !== comparison?.later || comparison.startUs <= comparison.endUs) return drawn;
-  const gap = { text: 'no overlap', look: 'foot-strong', x: line.xOf((comparison.startUs + comparison.endUs) / 2) };
+  // A bar of another clock may span this gap, so the label says which two it compares.
+  const text = row.includes(comparison.earlier) ? 'own intervals do not overlap' : 'no overlap';
+  const gap = { text, look: 'foot-strong', x: line.xOf((comparison.startUs + comparison.endUs) / 2) };
   return { ...drawn, labels: [gap, ...drawn.labels] };
 }
 

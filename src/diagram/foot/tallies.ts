@@ -38,8 +38,7 @@ export function layOutTallies(scene: Scene, rounds: readonly VotingRound[], area
   const minSeatPx = Math.max(namePx + SEAT_PAD_PX, footTextPx(WIDEST_CAPTION));
   const widthOfSeats = (seatPx: number): number => seatCount * (seatPx + GAP_PX.seat) - GAP_PX.seat + GAP_PX.post;
   const totalPx = area.right - area.left + GAP_PX.tally;
-  const collectors = new Set(rounds.map(({ collector }) => collector)).size;
-  const slotCount = Math.min(MAX_SLOTS, collectors, Math.floor(totalPx / (widthOfSeats(minSeatPx) + GAP_PX.tally)));
+  const slotCount = Math.min(MAX_SLOTS, rounds.length, Math.floor(totalPx / (widthOfSeats(minSeatPx) + GAP_PX.tally)));
   if (slotCount < 1) return undefined;
   const slotPx = totalPx / slotCount - GAP_PX.tally;
   const seatPx = Math.max(minSeatPx, Math.min(MAX_SEAT_PX, (slotPx - widthOfSeats(0)) / seatCount));

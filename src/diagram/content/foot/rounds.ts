@@ -35,17 +35,19 @@ const MAX_SUBJECT_CHARS = 60;
 
 /**
  * Returns the rounds whose votes the story draws, in the order of their first counts. A round that needs every vote, as in
- * two-phase commit, has no threshold to show, and its lanes already have each vote.
+ * two-phase commit, has no threshold to show, and its lanes already have each vote. If a node holds several rounds, the
+ * story gets none: one tally would replace another, and readers take the one in view for the vote that they look for.
  */
 export function votingRoundsOf(story: Story): VotingRound[] {
   const { scene, moments } = story;
   const visible = new Set(moments.flatMap(({ events }) => events));
   const collectors = new Set([...visible].map((event) => scene.columns.node[event]!));
-  return [...collectors]
+  const rounds = [...collectors]
     .flatMap((collector) => statesByRound(story, collector))
     .filter((states) => states.some(({ event }) => visible.has(event)))
     .flatMap((states) => roundOf(story, states) ?? [])
     .sort((a, b) => a.states[0]!.event - b.states[0]!.event);
+  return new Set(rounds.map(({ collector }) => collector)).size < rounds.length ? [] : rounds;
 }
 
 export function membersOfState({ granted, refused, missing }: QuorumRow): string[] {

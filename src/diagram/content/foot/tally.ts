@@ -49,7 +49,7 @@ export function talliesAt(
 }
 
 /**
- * Each count gives its round the slot of its collector, or else the slot that has been idle longest. A tally at the
+ * Each count keeps the slot of its round, or else takes the slot that has been idle longest. A tally at the
  * request would reveal that a reply is going to arrive.
  */
 function slotsAt(rounds: readonly VotingRound[], slotCount: number, last: number): (VotingRound | undefined)[] {
@@ -59,7 +59,7 @@ function slotsAt(rounds: readonly VotingRound[], slotCount: number, last: number
     .sort((a, b) => a.event - b.event);
   const slots = Array.from<(typeof updates)[number] | undefined>({ length: slotCount });
   for (const update of updates) {
-    const own = slots.findIndex((slot) => slot?.round.collector === update.round.collector);
+    const own = slots.findIndex((slot) => slot?.round === update.round);
     const times = slots.map((slot) => slot?.event ?? -1);
     slots[own >= 0 ? own : times.indexOf(Math.min(...times))] = update;
   }
