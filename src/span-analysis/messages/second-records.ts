@@ -58,7 +58,7 @@ function withoutHandovers(graph: SpanGraph, receipts: readonly Receipt[]): Recei
   return merged.filter((receipt) => !handedOver.has(receipt));
 }
 
-export function settlementsOf(graph: SpanGraph, handler: number): number[] {
+export function settlementsOf(graph: SpanGraph, handler: number): Int32Array {
   return childrenOf(graph, handler).filter((child) => graph.facts[child]!.message?.isSettlement === true);
 }
 

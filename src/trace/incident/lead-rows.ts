@@ -4,6 +4,7 @@ import { findingKind } from '../span-report/finding-kinds';
 import { operationOf } from './choice';
 import type { Choice, Size } from './choice';
 import type { Lead } from './incident';
+import { writesAfterPublishes } from './later-writes';
 import { missingHandlerOf, recordedSpans } from './message-spans';
 import { writesNamedBy } from './related-findings';
 import { durationOf, hasFlag, pathTo } from './rows';
@@ -39,7 +40,7 @@ export function chooseLeadRows(all: Rows, lead: Lead, choice: Choice): Set<Row> 
       choice.offer([row], FULL);
   const others = otherFindings(all, new Set(choice.rows));
   // A linked job has no path from the request that caused it.
-  choice.force(rowsAt(all, [all.explanation.root]));
+  choice.force(ownRowsAt(all, [all.explanation.root]));
   for (const { rows, isNear, costsOnlyTime } of others) if (isNear && !costsOnlyTime) choice.offer(rows, FULL);
   const evidence = new Set(choice.rows);
   const subjects = own.filter((row) => evidence.has(row) && (row.call?.kind !== 'publish' || row === marked));
@@ -68,7 +69,7 @@ function chooseContext(all: Rows, beside: readonly Row[], others: readonly Other
   offer((row) => !hasFlag(spans, row, SPAN_FLAG.query), CALM);
   const [slowest] = time;
   if (slowest && slowest.us > Math.max(SLOW_US, summary.us * SLOW_SHARE))
-    choice.offer(rowsAt(all, [slowest.span]), CALM);
+    choice.offer(ownRowsAt(all, [slowest.span]), CALM);
   // A message that was published twice has a finding for each of its consumers.
   for (const { rows } of others) choice.offer(rows, rows[0]?.call?.kind === 'delivery' ? SMALL : CALM);
   // A publish without any delivery would look like a lost message.
@@ -76,9 +77,10 @@ function chooseContext(all: Rows, beside: readonly Row[], others: readonly Other
     ({ call, children }) => call?.kind === 'publish' && !children.some(choice.has),
   );
   choice.offerGroups(
-    undelivered.flatMap(({ children }) => children),
+    undelivered.flatMap(({ children }) => children.filter((row) => !all.foreign.has(row))),
     CALM,
   );
+  choice.offerGroups(writesAfterPublishes(all, choice.rows), FULL);
   offer((row) => !hasFlag(spans, row, SPAN_FLAG.begins | SPAN_FLAG.besideStatement), SMALL);
 }
 
@@ -126,6 +128,10 @@ function callsOfMissingHandlers(all: Rows, { executions = [], numbered }: Lead):
 
 function rowsAt({ ofSpan }: Rows, spans: readonly number[]): Row[] {
   return [...new Set(spans.flatMap((span) => ofSpan[span] ?? []))];
+}
+
+function ownRowsAt(all: Rows, spans: readonly number[]): Row[] {
+  return rowsAt(all, spans).filter((row) => !all.foreign.has(row));
 }
 
 /** Adds a row in any case. Of a path that is too long, it adds the start and the end. */

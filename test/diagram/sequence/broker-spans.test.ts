@@ -10,6 +10,10 @@ import { createTraceBuilder } from '../../../src/trace/builder';
 import { span } from '../../span-analysis/spans';
 import type { SpanOptions } from '../../span-analysis/spans';
 
+const INSERT: SpanOptions = {
+  kind: 'client',
+  attributes: { 'db.system.name': 'postgresql', 'db.query.text': 'INSERT INTO orders VALUES ($1)' },
+};
 const toMessage = [{ trace: 't', id: 'message' }];
 
 function messaging(system: string, kind: Span['kind'], operation?: string, more = {}): SpanOptions {
@@ -63,4 +67,18 @@ describe.for(Object.entries(RECORDINGS))('%s', ([broker, spans]) => {
   it('delivers its message once', () => {
     expect(drawn(spans, true).rows.filter((row) => row.startsWith(`${broker} to shipping`))).toHaveLength(1);
   });
+});
+
+it('draws a write that follows the publish of a failed consumer’s message', () => {
+  const call = { service: 'shipping', kind: 'client', attributes: { 'http.request.method': 'GET' } } as const;
+  const { rows } = drawn(
+    [
+      span('root/message', 2, 4, messaging('kafka', 'producer', 'publish')),
+      span('root/insert', 40, 43, INSERT),
+      span('message/process', 10, 25, { ...messaging('kafka', 'consumer', 'process'), failed: true }),
+      span('process/get', 11, 21, { ...call, failed: true, message: 'no such order', peer: 'stock' }),
+    ],
+    true,
+  );
+  expect(rows.join('\n')).toMatch(/web to kafka[^]*the failure begins here[^]*web to postgresql.*INSERT/);
 });
