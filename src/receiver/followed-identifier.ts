@@ -3,6 +3,7 @@ import { runToEnd } from '../base/job';
 import { followIdentifier } from '../span-analysis/follow/first-requests';
 import { identifierIndex } from '../span-analysis/follow/identifier-index';
 import { followedTraces } from '../span-analysis/follow/identifier-search';
+import { keyWritersOf } from '../span-analysis/follow/key-writers';
 import type { ListedTrace } from '../span-analysis/trace-list';
 import type { FollowedTraces, Identifier } from '../trace/identifier';
 import type { ReceiverRequest } from './receiving';
@@ -13,7 +14,7 @@ interface IdentifierFollower {
   start(identifier: Identifier, from: string | undefined): FollowedTraces;
   /** Adds the requests that have arrived since the last call to the diagram. */
   joinArrivals(): void;
-  /** The user may add or remove requests of the identifier. Any other choice of traces ends the follow. */
+  /** The user may add or remove requests of the identifier, and their key writers. Any other choice of traces ends the follow. */
   notice(request: ReceiverRequest): void;
 }
 
@@ -29,6 +30,14 @@ const MAX_DRAWN = 8;
 export function createIdentifierFollower({ all, shown, show }: LiveView): IdentifierFollower {
   let identifier: Identifier | undefined;
   let known = new Set<string>();
+  const areRelated = (traces: readonly string[]): boolean => {
+    const unknown = traces.filter((trace) => !known.has(trace));
+    if (identifier === undefined || unknown.length === 0) return unknown.length === 0;
+    const index = runToEnd(identifierIndex(all()));
+    const own = index.requestsOf(identifier).filter((request) => traces.includes(traceId(request)));
+    const writers = keyWritersOf(own, index).map(traceId);
+    return unknown.every((trace) => writers.includes(trace));
+  };
   return {
     get identifier() {
       return identifier;
@@ -56,7 +65,7 @@ export function createIdentifierFollower({ all, shown, show }: LiveView): Identi
     },
     notice(request) {
       const { type } = request;
-      const isOwn = type === 'show-together' && request.traces.every((trace) => known.has(trace));
+      const isOwn = type === 'show-together' && areRelated(request.traces);
       const choosesOthers = type === 'pin' ? request.trace !== shown()[0] : type === 'show-together' && !isOwn;
       if (choosesOthers || type === 'show' || type === 'follow' || type === 'clear') identifier = undefined;
     },

@@ -6,6 +6,7 @@ import { runToEnd } from '../base/job';
 import { grouped, groupedCountText } from '../base/wording/count';
 import { notAnalyzedText } from '../trace/span-report/text';
 import type { MapOptions } from '../formats/spans/map';
+import { joinRequests, overlapsOfJoined } from '../formats/spans/together/joined-requests';
 import { truncatedTraceNotes } from '../formats/spans/truncated-trace';
 import { lookUpIdentifier } from '../span-analysis/follow/look-up';
 import type { Gap } from '../span-analysis/overlaps/gaps';
@@ -14,7 +15,7 @@ import { overlapLinesOf } from '../span-analysis/overlaps/report-lines';
 import { MIN_SIMILAR, isSimilar } from '../span-analysis/trace-list';
 import type { ListedTrace } from '../span-analysis/trace-list';
 import { createOrigin } from '../spans/span';
-import type { Origin, Span } from '../spans/span';
+import type { Origin } from '../spans/span';
 import type { Explanation } from '../trace/span-report/explanation';
 import type { Batch, IngestResult } from './batch';
 import { BodyTooLargeError } from './decompress';
@@ -40,7 +41,7 @@ type ViewRequest = Extract<
 >;
 
 interface ExplainedSpans {
-  readonly spans: readonly Span[];
+  readonly requests: readonly ListedTrace[];
   readonly explanation: Explanation;
 }
 
@@ -83,7 +84,7 @@ export function createLiveTraces(
     shown: () => [selected ?? [], companions].flat().map(({ id }) => id),
     show: ([first, ...others]) => show(first, others),
   });
-  /** The last snapshot of a single trace, to whose spans the view refers. */
+  /** The last snapshot of one or several requests, to whose spans the view refers. */
   let explained: ExplainedSpans | undefined;
   /** Whether the newest trace replaces the selected one. */
   let isFollowing = true;
@@ -187,9 +188,11 @@ export function createLiveTraces(
     if (reason !== undefined) return snapshot([], [reason]);
     const stated = entries.flatMap(({ spans }) => truncatedTraceNotes(spans));
     const holes = [...new Set([...stated, ...linkHoles]), ...(rejected > 0 ? [rejectedText(rejected)] : [])];
-    if (companions.length > 0) return togetherSnapshotOf(entries, index.all(), holes, follower.identifier);
-    const picture = snapshot(entry.members, holes, { explain: { others } });
-    explained = picture.explained && { spans: entry.spans, explanation: picture.explained.explanation };
+    const picture =
+      companions.length > 0
+        ? togetherSnapshotOf(entries, index.all(), holes, follower.identifier)
+        : snapshot(entry.members, holes, { explain: { others } });
+    explained = picture.explained && { requests: entries, explanation: picture.explained.explanation };
     return picture;
   }
 
@@ -350,7 +353,11 @@ function findOverlaps(
   gap: Gap | undefined,
 ): FoundOverlaps {
   if (drawn?.explanation.summary.trace !== trace) return {};
+  const { requests, explanation } = drawn;
+  if (explanation.together !== undefined)
+    return span === undefined ? {} : { list: runToEnd(overlapsOfJoined(joinRequests(requests), span, traces, gap)) };
+  const { spans } = requests[0]!;
   return span === undefined
-    ? { lines: runToEnd(overlapLinesOf(drawn.spans, drawn.explanation, traces, gap)) }
-    : { list: runToEnd(overlapsOf(drawn.spans, span, traces, gap)) };
+    ? { lines: runToEnd(overlapLinesOf(spans, explanation, traces, gap)) }
+    : { list: runToEnd(overlapsOf(spans, span, traces, gap)) };
 }

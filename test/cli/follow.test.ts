@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { root } from '../bundled';
+import { fileOf } from '../formats/together-spans';
 import { encodeShop, generateShop } from '../span-analysis/follow/shop';
 import { faultline, file, installProgram, pathOf } from './program';
 
@@ -28,6 +29,21 @@ it('lists the requests of an order by their start, and states their order', asyn
     ],
   });
   expect((await faultline('explain', SHOP, '--follow', '115')).out).toContain('That does not exclude a race');
+});
+
+it('states a wait that the diagram marks', async () => {
+  const statement = 'UPDATE orders SET note = ? WHERE id = 7';
+  const waiting = { statement, from: 100, to: 600, error: 'canceling statement due to lock timeout' };
+  const holding = [
+    { statement: 'BEGIN', from: 5, to: 6 },
+    { statement, from: 10, to: 12 },
+    { statement: 'COMMIT', from: 900, to: 902 },
+  ];
+  const recording = file('wait.jsonl', fileOf([holding, [waiting]].map((calls) => ({ route: 'PUT /orders', calls }))));
+  const sentence = 'in request 2 failed after 500 ms';
+  expect((await faultline('explain', recording, '--follow', 'order 7')).out).toContain(sentence);
+  const { out } = await faultline('convert', recording, '--follow', 'order 7', '--to', 'mermaid', '--story');
+  expect(out.replaceAll('<br/>', ' ')).toContain(sentence);
 });
 
 it('draws and exports those requests', async () => {

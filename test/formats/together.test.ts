@@ -298,6 +298,32 @@ test('the report begins with the overlap, from either request, and ends with its
   expect(reportOf([0, 1])[1]).toBe(fact);
 });
 
+test('a read of a cache after a write is not marked', () => {
+  const trace = draw([
+    { route: 'PUT /a', calls: [{ statement: 'del prices', from: 5, to: 6 }] },
+    { route: 'GET /b', calls: [{ statement: 'get prices', from: 900, to: 901 }] },
+  ]);
+  expect(togetherOf(trace).lead).toBeUndefined();
+});
+
+test('the steps keep the order of the rows, also after the marked call', () => {
+  const trace = draw([
+    ...LOCK_WAIT.slice(0, 2),
+    { route: 'GET /later', calls: [{ statement: 'SELECT 1 FROM events', from: 5000, to: 5002 }] },
+  ]);
+  const { steps, result } = incidentOf(trace);
+  const times = steps.map(({ events }) => trace.t[events[0]!]!);
+  expect(times).toEqual(times.toSorted((a, b) => a - b));
+  expect(steps.at(-1)!.caption).toContain('GET /later');
+  expect(steps.map(({ events }) => events[0])).toContain(result!.event);
+});
+
+test('a call lists the requests at the same time, also those that are not drawn', () => {
+  const { explanation, overlaps } = explainedOf(draw(LOCK_WAIT, [0, 1]))!;
+  const { requests } = runToEnd(overlaps!.of(explanation.together!.lead!.marked.span))!;
+  expect(requests.map(({ summary }) => summary.trace)).toEqual([0, 2].map(traceIdOf));
+});
+
 test('requests without an overlap get no statement, and no all-clear', () => {
   const calls = (from: number): StoreCall[] => [{ statement: 'UPDATE t SET a = 1', from, to: from + 100 }];
   const { lead, facts } = togetherOf(draw([5, 900].map((from) => ({ route: 'PUT /a', calls: calls(from) }))));

@@ -65,3 +65,21 @@ test('a received request of the identifier joins its diagram, until the user sel
   await updated();
   expect(drawnTraces(feed.run)).toEqual([traceIdOf(2)]);
 });
+
+test('the request that last wrote a cache key is offered, and adding it continues the follow', async () => {
+  const { take, feed, updated } = receivedDiagram();
+  const reads = (n: number): StoreRequest => ({
+    ...REQUESTS[n]!,
+    calls: [...REQUESTS[n]!.calls, { statement: 'get rates', from: 100 * n + 20, to: 100 * n + 21 }],
+  });
+  const fill = { route: 'POST /refresh', calls: [{ statement: 'set rates ?', from: 2, to: 3 }] };
+  for (const [n, request] of [reads(0), reads(1), fill].entries())
+    take(batchOf(JSON.parse(requestLine(request, n)) as object));
+  await updated();
+  await feed.followIdentifier(ORDER);
+  await updated();
+  expect(explainedOf(feed.run!.trace)!.explanation.together!.keyWriters).toMatchObject([{ trace: traceIdOf(2) }]);
+  feed.showPart(togetherReference([0, 1, 2].map(traceIdOf)));
+  await updated();
+  expect(feed.run!.trace.header.title).toBe('order 116 · 2 requests, and 1 that wrote the same key');
+});

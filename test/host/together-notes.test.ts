@@ -131,6 +131,9 @@ test('live, a late trace joins the list, and the diagram keeps and saves its req
   receive(2);
   await updated();
   expect(explainedOf(feed.run!.trace)!.explanation.together!.reference).toBe(togetherReference(PAIR));
+  const { marked } = explainedOf(feed.run!.trace)!.explanation.together!.lead!;
+  const { requests } = (await feed.run!.receivedOverlaps!.of(marked.span))!;
+  expect(requests.map(({ summary }) => summary.trace)).toEqual([0, 2].map(traceIdOf));
   expect(await feed.export('selected')).toMatchObject({ traces: 2 });
   expect(explainedOf((await next(traceIdOf(1))).trace)!.explanation.together).toBeUndefined();
 });

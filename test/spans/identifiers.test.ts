@@ -1,6 +1,6 @@
 /** Which values of a span are identifiers, and of which kind. */
 import { expect, it } from 'vitest';
-import { spanMentions } from '../../src/spans/identifiers/span-identifiers';
+import { detailIdentifiers, spanMentions } from '../../src/spans/identifiers/span-identifiers';
 import type { Attributes } from '../../src/spans/span';
 import { identifierText } from '../../src/trace/identifier';
 
@@ -37,6 +37,17 @@ it.for<[string, string, string[]]>([
   ['postgresql', "SELECT 1 FROM orders WHERE id = $1 AND note LIKE 'id = 5' -- AND id = 6", []],
 ])('reads the statement of %s: %s', ([system, query, expected]) => {
   expect(identifiersIn({ 'db.system.name': system, 'db.query.text': query })).toEqual(expected);
+});
+
+it.for([
+  ['cart:alice', 'cart alice'],
+  ['garage:mill-street:plates', 'key garage:mill-street:plates'],
+  ['user:alice:profile', 'key user:alice:profile'],
+])('offers to follow the key %s as %s', ([key, expected]) => {
+  const attributes = { 'db.system.name': 'redis', 'db.query.text': `get ${key}` };
+  expect(detailIdentifiers({ id: 's', name: 'get', attributes, process: {}, logs: [] }).map(identifierText)).toEqual([
+    expected,
+  ]);
 });
 
 it('reads query parameters and the attributes of the application, but no quantity and no standard attribute', () => {

@@ -2,6 +2,7 @@
 import { runToEnd } from '../../base/job';
 import { formatDuration, formatOffset } from '../../base/wording/duration';
 import { oneLine } from '../../base/wording/text';
+import { overlapFactOf, overlapFactWords } from '../../formats/spans/together/overlap-facts';
 import { followIdentifier } from '../../span-analysis/follow/first-requests';
 import { foundIdentifierText, resolveIdentifier } from '../../span-analysis/follow/look-up';
 import {
@@ -33,36 +34,57 @@ export function followOutputOf(typed: string, all: readonly ListedTrace[]): Foll
   if (typeof resolved === 'string') return resolved;
   const { identifier, requests, drawn } = runToEnd(followIdentifier(resolved, all));
   const order = runToEnd(recordedOrder(drawn, all, identifier));
-  const names = recordedNames(requests);
-  const facts = order.facts.map((fact) => ({
-    kind: fact.kind,
+  const { keyWriters } = order;
+  const names = recordedNames([...requests, ...keyWriters]);
+  const stated = order.facts.map((fact) => ({
+    kind: fact.kind as string,
     text: orderFactWords(fact, names).text,
-    spans: fact.spans.map(({ id }) => id),
+    spans: fact.spans,
+    background: ORDER_NOTES[fact.kind],
   }));
+  const overlap = runToEnd(overlapFactOf(drawn, order));
+  if (overlap !== undefined) {
+    const { kind, call, others, background } = overlap;
+    const { text, details = [] } = overlapFactWords(overlap, names, false);
+    const spans = [call, ...others.map((other) => other.call)];
+    stated.unshift({ kind, text: [text, ...details].join(' '), spans, background });
+  }
+  const facts = stated.map(({ kind, text, spans }) => ({ kind, text, spans: spans.map(({ id }) => id) }));
   const startOf = ({ spans }: ListedTrace): number => (rootOf(spans)!.start ?? 0) / 1000;
   const requestLine = (request: ListedTrace): string => {
     const { trace, service, us } = request.summary;
-    const start = formatOffset(startOf(request) - startOf(requests[0]!));
-    return `  ${names.request(trace)}, at ${start}: ${service} ${routeAndStatus(request)}, ${formatDuration(us)}, trace ${trace}`;
+    const afterUs = startOf(request) - startOf(requests[0]!);
+    const start = afterUs < 0 ? `${formatDuration(-afterUs)} before request 1` : `at ${formatOffset(afterUs)}`;
+    return `  ${names.request(trace)}, ${start}: ${service} ${routeAndStatus(request)}, ${formatDuration(us)}, trace ${trace}`;
   };
-  const factLines = facts.map(({ kind, text }) => {
-    const { title, page } = ORDER_NOTES[kind];
-    return `  ${text} Background: ${title} (${page}).`;
-  });
+  const factLines = stated.map(({ text, background: { title, page } }) => `  ${text} Background: ${title} (${page}).`);
+  const drawnOwn = drawn.filter((request) => !keyWriters.includes(request));
   const lines = [
     foundIdentifierText({ ...identifier, requestCount: requests.length }),
     '',
     'Requests',
     ...(requests.length <= MAX_LISTED
       ? requests.map(requestLine)
-      : [...drawn.map(requestLine), `  ${countedRequests(order.others)}`]),
+      : [...drawnOwn.map(requestLine), `  ${countedRequests(order.others)}`]),
+    ...(keyWriters.length === 0
+      ? []
+      : ['', 'Other requests that wrote their cache keys', ...keyWriters.map(requestLine)]),
     '',
     'Recorded order',
     ...(facts.length === 0 ? [`  ${NO_ORDER_FACTS}`] : factLines),
   ];
   return {
-    trace: order.facts[0]?.request ?? drawn[0]!.summary.trace,
+    trace: overlap?.request ?? order.facts[0]?.request ?? drawn[0]!.summary.trace,
     lines: lines.map(oneLine),
-    json: { ...identifier, requests: requests.map(({ summary }) => summary.trace), facts },
+    json: {
+      ...identifier,
+      requests: traceIds(requests),
+      ...(keyWriters.length > 0 && { keyWriters: traceIds(keyWriters) }),
+      facts,
+    },
   };
+}
+
+function traceIds(requests: readonly ListedTrace[]): string[] {
+  return requests.map(({ summary }) => summary.trace);
 }

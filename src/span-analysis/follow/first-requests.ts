@@ -3,8 +3,9 @@ import { BARE_KIND } from '../../spans/identifiers/kinds';
 import { rootOf } from '../../spans/trace-groups';
 import type { Identifier } from '../../trace/identifier';
 import type { ListedTrace } from '../trace-list';
-import { identifierIndex } from './identifier-index';
+import { identifierIndex, inStartOrder } from './identifier-index';
 import type { IdentifierIndex } from './identifier-index';
+import { keyWritersOf } from './key-writers';
 import type { OrderFact } from './order-fact';
 import { RECENT_WRITE_NS, pairFacts } from './pair-facts';
 import { rankedFacts } from './recorded-order';
@@ -17,7 +18,7 @@ export interface Followed {
   readonly identifier: Identifier;
   /** All its requests, in the order of their start. */
   readonly requests: readonly ListedTrace[];
-  /** At most four of them, in the same order. */
+  /** At most four requests, in the same order. One without the identifier has filled a key that one of the others deleted. */
   readonly drawn: readonly ListedTrace[];
 }
 
@@ -52,9 +53,11 @@ export function* followIdentifier(
     if (n % REQUESTS_PER_SLICE === REQUESTS_PER_SLICE - 1) yield;
     if (mayWrite(each.request)) writers.push(each);
   }
-  const facts = rankedFacts(yield* factsAmong(timed, writers, index, identifier), requests);
+  const fills = fillsByOthers(writers.slice(-MAX_FOR_ALL_PAIRS), requests, index);
+  const facts = rankedFacts([...(yield* factsAmong(timed, writers, index, identifier)), ...fills.facts], requests);
+  const candidates = [...timed, ...fills.requests.map(timedOf)];
   const withTraces = (...traces: (string | undefined)[]): Timed[] =>
-    timed.filter(({ request }) => traces.includes(request.summary.trace));
+    candidates.filter(({ request }) => traces.includes(request.summary.trace));
   const ofFact = (fact: OrderFact): Timed[] =>
     withTraces(fact.request, 'otherRequest' in fact ? fact.otherRequest : undefined);
   const [lead] = facts;
@@ -66,7 +69,21 @@ export function* followIdentifier(
   // A fact is clearest without further requests.
   const wanted = lead === undefined ? MAX_FIRST_REQUESTS : 2;
   for (const each of nearestFirst(timed, [...chosen])) if (chosen.size < wanted) chosen.add(each);
-  return { identifier, requests, drawn: timed.filter((each) => chosen.has(each)).map(({ request }) => request) };
+  return { identifier, requests, drawn: inStartOrder([...chosen].map(({ request }) => request)) };
+}
+
+/** Returns the requests without the identifier that filled a key after one of `writers` had deleted it, and their facts. */
+function fillsByOthers(
+  writers: readonly Timed[],
+  own: readonly ListedTrace[],
+  index: IdentifierIndex,
+): { readonly requests: readonly ListedTrace[]; readonly facts: readonly OrderFact[] } {
+  const deleters = writers
+    .map(({ request }) => request)
+    .filter((request) => storeUses(request).some(({ store, effect }) => store.isKeyValue && effect === 'delete'));
+  const requests = keyWritersOf(deleters, index).filter((request) => !own.includes(request));
+  const facts = requests.flatMap((filler) => deleters.flatMap((deleter) => pairFacts(filler, deleter, index)));
+  return { requests, facts: facts.filter(({ kind }) => kind === 'read-then-fill') };
 }
 
 function timedOf(request: ListedTrace): Timed {

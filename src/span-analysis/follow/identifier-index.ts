@@ -41,11 +41,15 @@ export function* identifierIndex(all: readonly ListedTrace[]): Generator<void, I
   const kindName = (kind: string): string => names.get(kind) ?? kind;
   const kindsOfValue = (value: string): Map<string, ListedTrace[]> => {
     const byKind = new Map<string, ListedTrace[]>();
+    const certain = new Set<string>();
     for (let n = 0; n < requests.length; n++)
-      for (const each of identifiers[n]!)
-        if (each.value === value && byKind.get(kindName(each.kind))?.at(-1) !== requests[n])
-          addTo(byKind, kindName(each.kind), requests[n]!);
-    return byKind;
+      for (const each of identifiers[n]!) {
+        if (each.value !== value) continue;
+        const kind = kindName(each.kind);
+        if (!each.isGuess) certain.add(kind);
+        if (byKind.get(kind)?.at(-1) !== requests[n]) addTo(byKind, kind, requests[n]!);
+      }
+    return new Map([...byKind].filter(([kind]) => certain.has(kind)));
   };
   const requestsOf = ({ kind, value }: Identifier): ListedTrace[] =>
     inStartOrder(kindsOfValue(value).get(kindName(kind)) ?? []);

@@ -23,7 +23,8 @@ const MAX_IDENTIFIERS = 30;
 export function joinedKinds(requests: Iterable<readonly RequestIdentifier[]>): ReadonlyMap<string, string> {
   const meetings = new Map<string, Map<string, Meetings>>();
   const pathCounts = new Map<string, number>();
-  for (const all of requests) {
+  for (const identifiers of requests) {
+    const all = identifiers.filter(({ isGuess }) => !isGuess);
     for (const { kind, isInPath } of all) if (isInPath) pathCounts.set(kind, (pathCounts.get(kind) ?? 0) + 1);
     if (all.length > 1 && all.length <= MAX_IDENTIFIERS) countMeetings(all, meetings);
   }

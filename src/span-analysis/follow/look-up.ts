@@ -83,8 +83,8 @@ function identifiersWithValue(index: IdentifierIndex, value: string): FoundIdent
 function adviceFor(wanted: Identifier, ofValue: readonly FoundIdentifier[], index: IdentifierIndex): string {
   const values = new Set<string>();
   for (const request of index.requests)
-    for (const { kind, value } of requestIdentifiers(request))
-      if (index.kindName(kind) === index.kindName(wanted.kind)) values.add(value);
+    for (const { kind, value, isGuess } of requestIdentifiers(request))
+      if (!isGuess && index.kindName(kind) === index.kindName(wanted.kind)) values.add(value);
   const examples = [...values].slice(0, MAX_EXAMPLES).map((value) => shown({ ...wanted, value }));
   const count = values.size > MAX_EXAMPLES ? `${grouped(values.size)} others, such as ` : '';
   return [

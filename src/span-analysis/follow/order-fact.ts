@@ -28,6 +28,8 @@ export interface PairFact extends FactBase {
   readonly otherCall: Span;
   /** The time from that call to `at`. */
   readonly gapUs: number;
+  /** The number of equal calls, if any of them may be the one that is about the thing of the other request. */
+  readonly loopCount: number | undefined;
 }
 
 export type OrderFact =

@@ -57,7 +57,10 @@ export function recordedNames(requests: readonly ListedTrace[]): OrderNames {
 }
 
 export function orderFactWords(fact: OrderFact, names: OrderNames): OrderWords {
-  const { label, text } = certainWords(fact, names);
+  const { label, text: stated } = certainWords(fact, names);
+  const count = 'loopCount' in fact ? fact.loopCount : undefined;
+  const loop = `That is one of ${grouped(count ?? 0)} equal calls, and no record says which of them is about the same row.`;
+  const text = count === undefined ? stated : `${stated} ${loop}`;
   return fact.isUncertain ? { label: `${label} (order uncertain)`, text: `${text} ${UNCERTAIN}` } : { label, text };
 }
 

@@ -29,6 +29,8 @@ interface Pair {
   readonly gap: GapMeter;
   /** Returns the calls of the other request on the same table or key, and about the same thing, on any server. */
   counterparts(use: StoreUse): readonly StoreUse[];
+  /** Like `counterparts`, but about any thing. */
+  onTarget(use: StoreUse): readonly StoreUse[];
 }
 
 /** A replica usually lags by less. */
@@ -47,15 +49,21 @@ export function pairFacts(
   const [ownSide, otherSide] = [sideOf(own), sideOf(other)];
   const byTarget = new Map<string, StoreUse[]>();
   for (const use of otherSide.uses) addTo(byTarget, use.target.id, use);
+  const onTarget = (use: StoreUse): StoreUse[] =>
+    (byTarget.get(use.target.id) ?? []).filter((each) => each.span !== use.span && isSameData(use, each));
   const counterparts = (use: StoreUse): StoreUse[] =>
-    (byTarget.get(use.target.id) ?? []).filter(
-      (each) => each.span !== use.span && isSameData(use, each) && isSameThing(use, each, index, followed),
-    );
-  const pair = { own: ownSide, other: otherSide, gap: gapMeter(index.requests), counterparts };
+    onTarget(use).filter((each) => isSameThing(use, each, index, followed));
+  const pair = { own: ownSide, other: otherSide, gap: gapMeter(index.requests), counterparts, onTarget };
+  // A later call of a loop would overstate the gap.
+  const statedLoops = new Set<readonly Span[] | undefined>();
   return ownSide.uses.flatMap((use) => {
-    if (!byTarget.has(use.target.id)) return [];
-    if (use.effect === 'read') return readFromOtherServer(use, pair) ?? [];
-    return writeAfterOlderRead(use, pair) ?? overtakenWrite(use, pair) ?? endAfterCommit(use, pair) ?? [];
+    if (!byTarget.has(use.target.id) || statedLoops.has(use.loop)) return [];
+    const fact =
+      use.effect === 'read'
+        ? readFromOtherServer(use, pair)
+        : (writeAfterOlderRead(use, pair) ?? overtakenWrite(use, pair) ?? endAfterCommit(use, pair));
+    if (fact !== undefined && use.loop !== undefined) statedLoops.add(use.loop);
+    return fact ?? [];
   });
 }
 
@@ -72,20 +80,38 @@ function isSameData(a: StoreUse, b: StoreUse): boolean {
 function isSameThing(a: StoreUse, b: StoreUse, { kindName }: IdentifierIndex, followed?: Identifier): boolean {
   const hasKind = (x: Identifier, y: Identifier): boolean => kindName(x.kind) === kindName(y.kind);
   const isEqual = (x: Identifier, y: Identifier): boolean => x.value === y.value && hasKind(x, y);
-  const common = a.things.filter((x) => b.things.some((y) => isEqual(x, y)));
-  if (!common.some((each) => followed === undefined || isEqual(each, followed))) return false;
+  const commonOf = (xs: readonly Identifier[], ys: readonly Identifier[]): Identifier[] =>
+    xs.filter((x) => ys.some((y) => isEqual(x, y)));
+  const hasFollowed = (common: readonly Identifier[]): boolean =>
+    common.some((each) => followed === undefined || isEqual(each, followed));
+  const agree = (xs: readonly Identifier[], ys: readonly Identifier[], common: readonly Identifier[]): boolean =>
+    xs.every((x) => common.some((y) => hasKind(x, y)) || !ys.some((y) => hasKind(x, y)));
+  const common = commonOf(a.things, b.things);
+  if (!hasFollowed(common)) {
+    // A plate is no subject of a request that inserts a session, but it is how another request finds that row.
+    const columns = commonOf(a.columns, b.columns);
+    return hasFollowed(columns) && agree(a.columns, b.columns, columns) && agree(a.things, b.things, common);
+  }
   const ownKind = kindName(kindOfName(a.target.name).kind);
   if (a.store.isKeyValue || common.some(({ kind }) => kindName(kind) === ownKind)) return true;
-  return a.things.every((x) => common.some((y) => hasKind(x, y)) || !b.things.some((y) => hasKind(x, y)));
+  return agree(a.things, b.things, common);
 }
 
 function writeAfterOlderRead(late: StoreUse, pair: Pair): OrderFact | undefined {
   const { own, other, gap } = pair;
   const { isKeyValue } = late.store;
   if (!isWrite(late) || (isKeyValue && late.effect !== 'update') || onlyFillsCaches(other)) return undefined;
-  const previous = writesBeside(late, pair).findLast(
-    (write) => (!isKeyValue || write.effect !== 'other') && gap(endOf(write), endOf(late)).order !== 'none',
-  );
+  // A request that deletes a key declares that its writes change the value, whatever things the two requests name.
+  const beside = writesBeside(late, pair);
+  const isInvalidation = (use: StoreUse): boolean =>
+    isKeyValue && use.effect === 'delete' && isSameStore(use.store, late.store);
+  const previous = pair
+    .onTarget(late)
+    .findLast(
+      (write) =>
+        (isInvalidation(write) || (beside.includes(write) && (!isKeyValue || write.effect !== 'other'))) &&
+        gap(endOf(write), endOf(late)).order !== 'none',
+    );
   if (previous === undefined) return undefined;
   const earlier = own.uses.filter(
     (use) => !isWrite(use) && use !== late && gap(endOf(use), startOf(late)).ns >= -TOLERANCE_NS,
@@ -96,7 +122,8 @@ function writeAfterOlderRead(late: StoreUse, pair: Pair): OrderFact | undefined 
   const sources = earlier.filter(({ store, from }) => isKeyValue && !store.isKeyValue && from >= missedAt);
   const latest = sources.filter((read) => sources.findLast(({ target }) => target.id === read.target.id) === read);
   for (const read of latest.length > 0 ? latest.reverse() : ofTarget === undefined ? [] : [ofTarget]) {
-    const changes = read === ofTarget ? [previous] : pair.counterparts(read).filter(isWrite);
+    const related = isInvalidation(previous) ? pair.onTarget : pair.counterparts;
+    const changes = read === ofTarget ? [previous] : related(read).filter(isWrite);
     const write = changes.find((each) => gap(startOf(read), effectOf(each)).order !== 'none');
     if (read.effect === 'lock' || write === undefined) continue;
     const [readGap, writeGap] = [gap(startOf(read), effectOf(write)), gap(endOf(previous), endOf(late))];
@@ -160,7 +187,12 @@ function readFromOtherServer(read: StoreUse, pair: Pair): OrderFact | undefined 
 }
 
 /** The fields that all facts about two requests have. The first gap leads from `otherCall` to the marked call. */
-function pairFields({ own, other }: Pair, { span }: StoreUse, otherCall: Span, ...gaps: [Gap, ...Gap[]]): PairFact {
+function pairFields(
+  { own, other }: Pair,
+  { span, loop }: StoreUse,
+  otherCall: Span,
+  ...gaps: [Gap, ...Gap[]]
+): PairFact {
   return {
     spans: [otherCall, span],
     at: span,
@@ -168,6 +200,7 @@ function pairFields({ own, other }: Pair, { span }: StoreUse, otherCall: Span, .
     otherRequest: other.trace,
     otherCall,
     gapUs: Math.max(0, gaps[0].ns) / 1000,
+    loopCount: loop?.length,
     isUncertain: gaps.some(({ order }) => order === 'uncertain'),
   };
 }

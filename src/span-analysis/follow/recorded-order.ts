@@ -4,6 +4,7 @@ import type { Identifier } from '../../trace/identifier';
 import type { ListedTrace } from '../trace-list';
 import { identifierIndex, inStartOrder } from './identifier-index';
 import type { IdentifierIndex } from './identifier-index';
+import { keyWritersOf } from './key-writers';
 import { bestFactFirst } from './order-fact';
 import type { OrderFact } from './order-fact';
 import { pairFacts } from './pair-facts';
@@ -11,11 +12,13 @@ import { requestIdentifiers, requestSubjects } from './request-identifiers';
 import { isWrite, storeUses } from './store-uses';
 import { unconsumedFacts } from './unconsumed-messages';
 
-interface RecordedOrder {
-  /** The identifier that all the requests have. */
+export interface RecordedOrder {
+  /** The identifier that all the requests have, apart from the key writers. */
   readonly identifier: Identifier | undefined;
   /** The other requests that have it, in the order of their start. */
   readonly others: readonly ListedTrace[];
+  /** The requests without it that wrote a cache key of those with it. They may be among the given requests. */
+  readonly keyWriters: readonly ListedTrace[];
   /** The best comes first. */
   readonly facts: readonly OrderFact[];
 }
@@ -38,9 +41,19 @@ export function* recordedOrder(
     yield;
   }
   const identifier = sharedIdentifier(ordered, index, followed);
-  const drawn = new Set(ordered.map(({ summary }) => summary.trace));
-  const others = (identifier ? index.requestsOf(identifier) : []).filter(({ summary }) => !drawn.has(summary.trace));
-  return { identifier, others, facts: rankedFacts(facts, [...ordered, ...others]) };
+  const own = identifier === undefined ? [] : index.requestsOf(identifier);
+  const [drawn, ownIds] = [traceIds(ordered), traceIds(own)];
+  const others = own.filter(({ summary }) => !drawn.has(summary.trace));
+  const writers = keyWritersOf(
+    ordered.filter(({ summary }) => ownIds.has(summary.trace)),
+    index,
+  );
+  const keyWriters = writers.filter(({ summary }) => !ownIds.has(summary.trace));
+  return { identifier, others, keyWriters, facts: rankedFacts(facts, [...ordered, ...others]) };
+}
+
+function traceIds(requests: readonly ListedTrace[]): Set<string> {
+  return new Set(requests.map(({ summary }) => summary.trace));
 }
 
 /** Keeps the best fact of each kind for each request. `requests` are all those of the identifier. */
@@ -74,7 +87,11 @@ function sharedIdentifier(
     new Set(identifiers.map(joined).map(identifierText));
   const ofEach = requests.map((request) => textsOf(requestIdentifiers(request)));
   const isShared = (identifier: Identifier): boolean => ofEach.every((texts) => texts.has(identifierText(identifier)));
-  if (followed !== undefined && isShared(joined(followed))) return joined(followed);
+  if (followed !== undefined) {
+    const own = requests.filter((_, n) => ofEach[n]!.has(identifierText(joined(followed))));
+    const related = traceIds(own.length === requests.length ? own : [...own, ...keyWritersOf(own, index)]);
+    if (requests.every(({ summary }) => related.has(summary.trace))) return joined(followed);
+  }
   const subjects = requests.map((request) => textsOf(requestSubjects(request)));
   return requestIdentifiers(requests[0]!)
     .filter(({ count }) => count > 0)

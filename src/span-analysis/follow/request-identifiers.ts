@@ -22,6 +22,8 @@ export interface RequestIdentifier extends Identifier {
   readonly isAddress: boolean;
   /** True if the path of the request itself has it. */
   readonly isInPath: boolean;
+  /** True if only a word of a key suggests it. It counts if another request is certain of it. */
+  readonly isGuess: boolean;
 }
 
 type Counted = { -readonly [K in keyof RequestIdentifier]: RequestIdentifier[K] };
@@ -57,9 +59,11 @@ function readIdentifiers(request: ListedTrace): RequestIdentifier[] {
     const kind = mention.kind === BARE_KIND ? (bareKind ??= kindOfFirstTarget(spans)) : mention.kind;
     const key = `${kind} ${value}`;
     let counted = found.get(key);
-    if (counted === undefined) found.set(key, (counted = { kind, value, count: 0, isAddress: false, isInPath: false }));
+    if (counted === undefined)
+      found.set(key, (counted = { kind, value, count: 0, isAddress: false, isInPath: false, isGuess: true }));
     if (namesEntity(mention)) counted.count++;
     counted.isAddress ||= isAddress(mention);
+    counted.isGuess &&= place === 'guess';
     counted.isInPath ||= isRoot && place === 'path';
   };
   const root = rootOf(request.spans);

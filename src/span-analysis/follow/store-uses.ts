@@ -1,9 +1,10 @@
 /** Lists what a request has read and written, with the things that each call is about. */
+import { addTo } from '../../base/structures/collections';
 import { createHiddenField } from '../../base/structures/hidden-field';
 import { factsOf } from '../../spans/facts/read-facts';
 import { namesEntity } from '../../spans/identifiers/mention';
 import { spanMentions } from '../../spans/identifiers/span-identifiers';
-import { keyMentions } from '../../spans/identifiers/statement-mentions';
+import { keyMentions, rowColumnKinds } from '../../spans/identifiers/statement-mentions';
 import type { Span } from '../../spans/span';
 import { hasFailed } from '../../spans/span-error';
 import type { Identifier } from '../../trace/identifier';
@@ -15,7 +16,8 @@ import { isStoreCall, storeOf } from '../overlaps/store';
 import type { Store } from '../overlaps/store';
 import type { Target } from '../overlaps/targets';
 import type { ListedTrace } from '../trace-list';
-import { requestSubjects } from './request-identifiers';
+import { firstMentionTimes, itemsOfCalls, loopItems } from './loop-items';
+import { requestIdentifiers, requestSubjects } from './request-identifiers';
 import { soleRecords } from './sole-records';
 
 /** One successful call on one table or key. */
@@ -27,6 +29,10 @@ export interface StoreUse extends Period {
   readonly target: Target;
   /** What the call itself names, or else what its request is about. */
   readonly things: readonly Identifier[];
+  /** The values that its request records for the columns by which the statement selects its rows, or that it inserts. */
+  readonly columns: readonly Identifier[];
+  /** The equal calls of its loop, if they are about several things and the recording does not pair them. */
+  readonly loop: readonly Span[] | undefined;
   /** The COMMIT or ROLLBACK that ends its transaction. */
   readonly ending: (Period & { readonly span: Span; readonly isRollback: boolean }) | undefined;
 }
@@ -61,7 +67,8 @@ function readUses(request: ListedTrace): StoreUse[] {
   const calls = soleRecords(request).spans.filter(isStoreCall);
   const storeKeys = new Map(calls.map((span) => [span, JSON.stringify(storeOf(span))]));
   const subjects = requestSubjects(request);
-  const uses: StoreUse[] = [];
+  const values = soleValues(requestIdentifiers(request));
+  const uses: OpenUse[] = [];
   for (const key of new Set(storeKeys.values())) {
     const store = JSON.parse(key) as Store;
     for (const session of sessionsOf(request.spans, store)) {
@@ -74,13 +81,50 @@ function readUses(request: ListedTrace): StoreUse[] {
           } else if (call.to < Infinity && !hasFailed(call.span) && storeKeys.get(call.span) === key) {
             const { span, from, to } = call;
             const [effect, things] = [effectOf(access, span), thingsOf(span, access, store, subjects)];
-            open.push({ span, from, to, effect, store, target: access.target, things, ending: undefined });
+            const { db } = factsOf(span);
+            const kinds = store.isKeyValue || db === undefined ? [] : rowColumnKinds(db);
+            const [{ target }, columns] = [access, kinds.flatMap((kind) => values.get(kind) ?? [])];
+            open.push({ span, from, to, effect, store, target, things, columns, loop: undefined, ending: undefined });
             uses.push(open.at(-1)!);
           }
         }
     }
   }
-  return uses.filter(({ things }) => things.length > 0).sort((a, b) => a.from - b.from);
+  uses.sort((a, b) => a.from - b.from);
+  narrowLoops(
+    uses.filter(({ things, store }) => things === subjects && !store.isKeyValue),
+    request,
+  );
+  return uses.filter(({ things, columns, store }) => store.isKeyValue || things.length + columns.length > 0);
+}
+
+/** Returns the identifiers that are the only one of their kind, by that kind. */
+function soleValues(identifiers: readonly Identifier[]): ReadonlyMap<string, Identifier | undefined> {
+  const values = new Map<string, Identifier | undefined>();
+  for (const each of identifiers) values.set(each.kind, values.has(each.kind) ? undefined : each);
+  return values;
+}
+
+/** `uses` name no thing themselves. In a request about several things, each call of a loop gets its own one. */
+function narrowLoops(uses: readonly OpenUse[], request: ListedTrace): void {
+  const kinds = loopItems(requestSubjects(request));
+  if (kinds.length === 0) return;
+  const loops = new Map<string, OpenUse[]>();
+  for (const use of uses) addTo(loops, statementKey(use), use);
+  const times = firstMentionTimes(soleRecords(request));
+  for (const loop of [...loops.values()].filter(({ length }) => length > 1)) {
+    const [starts, spans] = [loop.map(({ from }) => from), loop.map(({ span }) => span)];
+    const paired = kinds.map((items) => itemsOfCalls(starts, items, times)).filter((items) => items !== undefined);
+    const others = loop[0]!.things.filter(({ kind }) => !paired.some((items) => items[0]!.kind === kind));
+    for (const [n, use] of loop.entries())
+      if (paired.length === 0) use.loop = spans;
+      else use.things = [...paired.map((items) => items[n]!), ...others];
+  }
+}
+
+function statementKey({ effect, store, target, span }: StoreUse): string {
+  const statement = store.isKeyValue ? '' : factsOf(span).db?.query;
+  return `${effect} ${store.host} ${store.port} ${store.database} ${target.id} ${statement}`;
 }
 
 function endingOf({ span, from, to }: Call): StoreUse['ending'] {
@@ -111,10 +155,7 @@ function thingsOf(
 function firstAndLast(uses: readonly StoreUse[]): StoreUse[] {
   const [first, last] = [new Map<string, StoreUse>(), new Map<string, StoreUse>()];
   for (const use of uses) {
-    const { effect, store, target, things, span } = use;
-    const values = things.map(({ value }) => value).join(' ');
-    const statement = store.isKeyValue ? '' : factsOf(span).db?.query;
-    const key = `${effect} ${store.host} ${store.port} ${store.database} ${target.id} ${values} ${statement}`;
+    const key = `${statementKey(use)} ${use.things.map(({ value }) => value).join(' ')}`;
     (first.has(key) ? last : first).set(key, use);
   }
   const kept = new Set([...first.values(), ...last.values()]);

@@ -12,7 +12,6 @@ import { overlapMargin } from './candidates';
 import type { Match, Selection } from './candidates';
 import { createSelector } from './overlaps';
 import { isWaitingWrite } from './report-lines';
-import { hasAccess } from './sessions';
 import { isStoreCall } from './store';
 import { isDeadlocked, targetsOf, writersOf } from './writers';
 
@@ -23,7 +22,7 @@ const CONFLICTS: readonly (readonly [Conflict, resembles: (selection: Selection)
   ['deadlock', ({ call }) => isDeadlocked(call)],
   ['serialization', (each) => failedWith(each, SERIALIZATION_FAILURE)],
   ['wait', (each) => !each.store.isKeyValue && (failedWith(each, LOCK_TIMEOUT) || hasWaited(each))],
-  ['cache', (each) => each.store.isKeyValue && (hasAccess(each.call, 'read') || followsRead(each))],
+  ['cache', (each) => each.store.isKeyValue && followsRead(each)],
   ['read-then-write', followsRead],
 ];
 

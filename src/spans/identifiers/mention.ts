@@ -2,15 +2,18 @@
 import type { Identifier } from '../../trace/identifier';
 
 export interface Mention extends Identifier {
-  /** A `field` has a name that does not end like `id`, so its value may be a mere property, such as a colour. */
-  readonly place: 'path' | 'key' | 'condition' | 'id-field' | 'field';
+  /**
+   * A `field` has a name that does not end like `id`, so its value may be a mere property, such as a colour. A `guess`
+   * is a word of a key that may as well be a constant.
+   */
+  readonly place: 'path' | 'key' | 'condition' | 'id-field' | 'field' | 'guess';
 }
 
 /** A value has no white space. The others are what sanitizers and programs write in place of a value. */
 const VALUE = /^(?!(?:\?|\*+|-|null|undefined|true|false|none|nil|redacted)$)\S{1,128}$/i;
 
 export function namesEntity({ place }: Mention): boolean {
-  return place !== 'field';
+  return place !== 'field' && place !== 'guess';
 }
 
 /** Returns whether the identifier selects what a call reads or writes. */

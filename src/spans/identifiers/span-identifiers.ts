@@ -28,7 +28,7 @@ export function spanMentions(span: Span): Mention[] {
 /** Returns each identifier of a span and of its log records once. Those that name a thing come first. */
 export function detailIdentifiers(detail: SpanDetail): Identifier[] {
   const mentions = recordMentions(recordedFacts(detail, 'server'), detail.attributes, detail.logs);
-  const ordered = [...mentions.filter(namesEntity), ...mentions];
+  const ordered = [...mentions.filter(namesEntity), ...mentions.filter(({ place }) => place !== 'guess')];
   return [...new Map(ordered.map(({ kind, value }) => [identifierText({ kind, value }), { kind, value }])).values()];
 }
 

@@ -13,6 +13,11 @@ const KEY_SEPARATOR = /[:/|{}"']+|(?<=^\p{L}+)[-_.](?=\d+$)/u;
 const MAY_COMPARE_LITERAL = /(?:=|\bin\s*\()\s*['"\d]/i;
 /** A text is `'N`, with its number among the texts. The groups are the qualifier, the column and the literals. */
 const COMPARISON = /(?:\b(\w+)\.)?\b([a-z_]\w*)\s*(?:=\s*('?\d+)(?![\w.]|\s*[-+*/])|\sin\s*\(([\d\s,']+)\))/gi;
+/** The group is a column that is compared with a bound parameter. */
+const PARAMETER_COMPARISON = /\b([a-z_]\w*)\s*=\s*[$?:@%]/gi;
+const INSERTED_COLUMNS = /\binsert\s+into\s+[\w.]+\s*\(([\w\s,]+)\)/i;
+/** The kind of a whole key. */
+const KEY_KIND = 'key';
 /** A statement with more values is about none of them. */
 const MAX_LISTED_VALUES = 20;
 
@@ -20,7 +25,15 @@ export function statementMentions({ query, system = '' }: DatabaseFacts): readon
   return query === undefined ? [] : mentionsOfQuery(query, system);
 }
 
-/** Returns the identifiers of a key such as `user:34:profile`. The kind of a value is the part before it. */
+/** Returns the kinds of the columns by which a statement selects its rows without a recorded value, or that it inserts. */
+export function rowColumnKinds({ query, system = '' }: DatabaseFacts): readonly string[] {
+  return query === undefined ? [] : columnKindsOfQuery(query, system);
+}
+
+/**
+ * Returns the identifiers of a key such as `user:34:profile`. The kind of a value is the part before it. If no part is
+ * certain to be a value, the whole key is the identifier.
+ */
 export function keyMentions(key: string): Mention[] {
   const mentions: Mention[] = [];
   const parts = key.split(KEY_SEPARATOR).filter(Boolean);
@@ -29,10 +42,12 @@ export function keyMentions(key: string): Mention[] {
   for (let n = 1; n < parts.length; n++) {
     const [before, part] = [parts.slice(0, n).findLast((each) => !/^v\d+$/.test(each)), parts[n]!];
     if (before === undefined || !isWord(before) || /^v\d+$/.test(part)) continue;
-    // The last word of `cart:alice` is a value, but that of `bull:mail:wait` is none.
+    // Only the second word of `cart:alice` can be a value. In `cache:user:alice` and `user:alice:cart`, any word can.
     if (!isWord(part)) addMention(mentions, kindOfName(before).kind, part, 'key');
-    else if (hasOnlyWords && n === parts.length - 1) addMention(mentions, kindOfName(before).kind, part, 'field');
+    else if (hasOnlyWords) addMention(mentions, kindOfName(before).kind, part, parts.length === 2 ? 'field' : 'guess');
   }
+  if (hasOnlyWords && !/[?*[<…]/.test(key) && mentions.every(({ place }) => place === 'guess'))
+    addMention(mentions, KEY_KIND, key, 'field');
   return mentions;
 }
 
@@ -41,7 +56,15 @@ const mentionsOfQuery = memoizeByQuery((query, system): readonly Mention[] => {
   return MAY_COMPARE_LITERAL.test(query) ? conditionMentions(query, system) : [];
 });
 
-function conditionMentions(query: string, system: string): Mention[] {
+const columnKindsOfQuery = memoizeByQuery((query, system): readonly string[] => {
+  const { code, conditions } = codeOf(query, system);
+  const compared = Array.from(conditions.matchAll(PARAMETER_COMPARISON), ([, column]) => column!);
+  const columns = [...compared, ...(INSERTED_COLUMNS.exec(code)?.[1]!.split(',') ?? [])];
+  return [...new Set(columns.flatMap((column) => kindOfField(column.trim())?.kind ?? []))];
+});
+
+/** Returns a statement without its comments and quotes, and its conditions. Each text is replaced by its number. */
+function codeOf(query: string, system: string): { code: string; conditions: string; texts: string[] } {
   const texts: string[] = [];
   let code = '';
   for (const { kind, source } of scanSql(query, dialectOf(system))) {
@@ -50,8 +73,13 @@ function conditionMentions(query: string, system: string): Mention[] {
   }
   // The assignments of a later statement, or of an upsert, are no conditions.
   const conditions = code.match(/\bwhere\b(?:(?!\bset\b)[^;])*/gi) ?? [];
+  return { code, conditions: conditions.join(';'), texts };
+}
+
+function conditionMentions(query: string, system: string): Mention[] {
+  const { code, conditions, texts } = codeOf(query, system);
   const mentions: Mention[] = [];
-  for (const [, qualifier, column, single, list] of conditions.join(';').matchAll(COMPARISON)) {
+  for (const [, qualifier, column, single, list] of conditions.matchAll(COMPARISON)) {
     const named = kindOfField(column!);
     const kind = named?.kind === BARE_KIND ? kindOfTable(query, system, qualifier, code) : named?.kind;
     const literals = (single ?? list!).split(',').map((literal) => literal.trim());

@@ -1,4 +1,4 @@
-/** The steps of a sequence diagram. With a lead, they are what happens, up to its result. Without one, each row is a step. */
+/** The steps of a sequence diagram. With a lead, they are what happens, including its result. Without one, each row is a step. */
 import { isolateRtl } from '../../base/wording/bidi';
 import { formatDuration } from '../../base/wording/duration';
 import { SPAN_FLAG } from '../span-report/explanation';
@@ -36,14 +36,11 @@ export function incidentSteps(
   const told = happenings
     .map((each) => stepAt(all, each.row, eventAt(all, each.row, each), each.span, each.text))
     .filter(({ events }) => events[0]! >= 0);
-  const steps = merged([...told, ...notedSteps(all, told, pinned)].sort((a, b) => a.events[0]! - b.events[0]!));
+  const steps = [...told, ...notedSteps(all, told, pinned)];
   const marked = result && all.ofSpan[result.span];
-  if (marked === undefined || result!.event < 0) return steps;
-  const { event, span } = result!;
-  const last =
-    steps.find(({ events }) => events[0] === event) ??
-    stepAt(all, marked, event, span, rowCaption(all, marked, counts.get(marked)));
-  return [...steps.filter((step) => step !== last), last];
+  if (marked !== undefined && result!.event >= 0 && !steps.some(({ events }) => events[0] === result!.event))
+    steps.push(stepAt(all, marked, result!.event, result!.span, rowCaption(all, marked, counts.get(marked))));
+  return merged(steps.sort((a, b) => a.events[0]! - b.events[0]!));
 }
 
 /** An event with a note is a step, so that a reader who steps through the diagram meets each note. */

@@ -21,7 +21,7 @@ export interface Explained {
   readonly others?: readonly OtherTrace[];
 }
 
-interface OverlapSearch {
+export interface OverlapSearch {
   of(span: number): Generator<void, Overlaps | undefined>;
   lines(): Generator<void, OverlapLine[]>;
 }

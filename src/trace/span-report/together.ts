@@ -1,5 +1,5 @@
 /** The diagram of several requests: an ordinary span trace with several roots, and what is known about their order. */
-import { grouped } from '../../base/wording/count';
+import { grouped, groupedCountText } from '../../base/wording/count';
 import { formatDuration } from '../../base/wording/duration';
 import { identifierText } from '../identifier';
 import type { Identifier } from '../identifier';
@@ -16,6 +16,8 @@ export interface Together extends TogetherStatements {
   readonly identifier: Identifier | undefined;
   /** Its requests that are not drawn. */
   readonly others: OtherRequests | undefined;
+  /** The requests without the identifier that wrote a cache key of the drawn ones, and are not drawn. */
+  readonly keyWriters?: readonly OfferedRequest[];
   /** The calls that relate the requests, in groups that are drawn whole. The most important group is first. */
   readonly keyCalls: readonly (readonly number[])[];
   /** The attempts of the retried calls. */
@@ -42,6 +44,15 @@ export interface DrawnRequest {
   readonly status: string | undefined;
   readonly us: number;
   readonly failed: boolean;
+  /** True if it lacks the identifier, and wrote a cache key of a request that has it. */
+  readonly isKeyWriter: boolean;
+}
+
+/** A request that the reader can add. `afterUs` is its start, relative to that of the first drawn request. */
+export interface OfferedRequest {
+  readonly trace: string;
+  readonly text: string;
+  readonly afterUs: number;
 }
 
 interface OtherRequests {
@@ -49,7 +60,7 @@ interface OtherRequests {
   /** Counts them by route and status. A shared copy has only their number. */
   readonly text: string | undefined;
   /** Those that are nearest in time, in the order of their start. */
-  readonly nearest: readonly { readonly trace: string; readonly text: string; readonly afterUs: number }[];
+  readonly nearest: readonly OfferedRequest[];
 }
 
 /** Each request needs its own colour and number. */
@@ -62,7 +73,13 @@ export function requestName(number: number): string {
 
 /** A saved picture has only its title to say that the order is uncertain. */
 export function togetherTitle({ requests, identifier, others, hosts }: Together): string {
-  const count = `${requests.length}${others === undefined ? '' : ` of ${grouped(requests.length + others.count)}`} requests`;
+  const writerCount = requests.filter(({ isKeyWriter }) => isKeyWriter).length;
+  const ownCount = requests.length - writerCount;
+  const own =
+    others === undefined
+      ? groupedCountText(ownCount, 'request')
+      : `${ownCount} of ${grouped(ownCount + others.count)} requests`;
+  const count = writerCount === 0 ? own : `${own}, and ${writerCount} that wrote the same key`;
   const names = [...new Set(requests.map(({ name }) => name))];
   const title = identifier === undefined ? `${count}: ${names.join(', ')}` : `${identifierText(identifier)} · ${count}`;
   return hosts === 'different-hosts' ? `${title} (different hosts: the order may be uncertain)` : title;

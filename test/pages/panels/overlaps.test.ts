@@ -17,14 +17,22 @@ const FILE = Uri.file(`${FOLDER}/bank.otlp.jsonl`);
 
 const DEADLOCK = gunzipSync(fixture('overlaps/deadlock.otlp.jsonl.gz')).toString();
 
-async function openList(content = DEADLOCK) {
+async function open(content: string, ready: string) {
   const window = new FakeWindow(await loadExtension(), { hasFolder: true, hasAutoSave: false });
   onTestFinished(() => window.close());
   window.disk.write(FILE, content);
   await Promise.all([window.execute('vscode.openWith', FILE, RECORDING), window.clock.settle()]);
   const page = await (await sharedBrowser()).newPage({ viewport: LAPTOP, reducedMotion: 'reduce' });
   onTestFinished(() => page.close());
-  await connectView(page, site, window, 'light', '.overlap-lines');
+  const inHost = await connectView(page, site, window, 'light', ready);
+  const { panel } = window.tabs.activeTabGroup.activeTab!;
+  const follow = (kind: string, value: string) =>
+    inHost(() => panel!.send({ type: 'followIdentifier', identifier: { kind, value }, from: '' }));
+  return { page, follow };
+}
+
+async function openList(content = DEADLOCK) {
+  const { page } = await open(content, '.overlap-lines');
   await page.locator('.overlap-lines button').first().click();
   const list = page.getByRole('region', { name: 'At the same time' });
   return { page, list, drawnRequests: page.locator('.together .requests:not(.others) li:visible') };
@@ -35,10 +43,12 @@ test('a click in the list draws both requests, and names a chapter note', async 
   await list.locator('li button').first().click();
   await expect.poll(() => drawnRequests.count()).toBe(2);
   await page
-    .locator('.side')
+    .getByRole('group', { name: 'Chapter note' })
     .getByText(/Two-phase locking/)
     .first()
     .waitFor();
+  await page.getByRole('tab', { name: 'Span' }).click();
+  await list.getByText(/^request \d$/).waitFor();
   await page.getByRole('button', { name: 'Back to one request' }).click();
   await expect.poll(() => drawnRequests.count()).toBe(0);
 });
@@ -50,6 +60,24 @@ test('the check boxes add requests, and a button removes one', async () => {
   await expect.poll(() => drawnRequests.count()).toBe(3);
   await page.getByRole('button', { name: 'Remove request 3' }).click();
   await expect.poll(() => drawnRequests.count()).toBe(2);
+});
+
+test('a diagram with many lanes gets the whole width', async () => {
+  const { page, follow } = await open(
+    gunzipSync(fixture('overlaps/reordered.otlp.jsonl.gz')).toString(),
+    '.trace-title',
+  );
+  await follow('account', '2005');
+  const diagram = page.locator('fl-sequence-view');
+  await diagram
+    .getByText(/started first and wrote last/)
+    .first()
+    .waitFor();
+  const fits = async (): Promise<boolean> => {
+    const { x, width } = (await diagram.locator('svg').first().boundingBox())!;
+    return x >= 0 && x + width <= (await diagram.boundingBox())!.width + 1;
+  };
+  await expect.poll(fits).toBe(true);
 });
 
 test('an import is one loop, although its events would fill several windows', async () => {

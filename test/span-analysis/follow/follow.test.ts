@@ -112,6 +112,134 @@ it.for<[string, Request, Request]>([
   expect(statementsOf(first, second)).toEqual([]);
 });
 
+const PLATES = 'garage:mill-street:plates';
+const READ_PLATES = 'SELECT plate FROM permits WHERE garage = $1';
+const fillAt = (read: number, set: number): Request => [
+  'POST /entries/9',
+  0,
+  { [`get ${PLATES}`]: 1, [READ_PLATES]: read, [`set ${PLATES} ?`]: set },
+];
+const CHANGE: Request = [
+  'PUT /permits/7',
+  20,
+  { 'UPDATE permits SET plate = $2 WHERE id = $1': 21, [`del ${PLATES}`]: 30 },
+];
+const ENTRY: Request = ['GET /permits/7', 500, { [`get ${PLATES}`]: 501 }];
+
+function followPermit(...requests: readonly Request[]): object {
+  const [permit, traces] = [{ kind: 'permit', value: '7' }, tracesOf(...requests)];
+  const numbers = (some: readonly ListedTrace[]): number[] => some.map(({ summary }) => Number(summary.trace));
+  const followed = runToEnd(followIdentifier(permit, traces));
+  const { facts, keyWriters, identifier } = runToEnd(recordedOrder(followed.drawn, traces, permit));
+  expect([identifier, numbers(followed.requests)]).toEqual([permit, [2, 3]]);
+  return { drawn: numbers(followed.drawn), keyWriters: numbers(keyWriters), facts: facts.map(({ kind }) => kind) };
+}
+
+it('draws the request of another user that filled a key from an older read, and only offers any other writer', () => {
+  expect(followPermit(fillAt(10, 90), CHANGE, ENTRY)).toEqual({
+    drawn: [1, 2, 3],
+    keyWriters: [1],
+    facts: ['read-then-fill'],
+  });
+  expect(followPermit(fillAt(60, 90), CHANGE, ENTRY)).toEqual({ drawn: [2, 3], keyWriters: [1], facts: [] });
+  const later: Request = ['POST /entries/8', 200, { [`set ${PLATES} ?`]: 201 }];
+  const tooLate: Request = ['POST /entries/6', 900, { [`set ${PLATES} ?`]: 901 }];
+  expect(followPermit(fillAt(7, 13), CHANGE, ENTRY, later, tooLate)).toEqual({
+    drawn: [2, 3],
+    keyWriters: [4],
+    facts: [],
+  });
+});
+
+it('takes a word of a longer key for a value only if a request is certain of it', () => {
+  const traces = tracesOf(CHANGE, ['GET /garages', 100, { 'get garage:mill-street': 101 }]);
+  expect(found('plates', traces)).toEqual([]);
+  expect(found(`key ${PLATES}`, traces)).toEqual([`key ${PLATES}: 1`]);
+  expect(found('mill-street', traces)).toEqual(['garage mill-street: 2']);
+});
+
+type Call = readonly [text: string, at: number, host?: string];
+
+/** Each request has its calls, and the fields of its log lines by their time. */
+function factsOfLogged(...requests: readonly (readonly [calls: Call[], logs: Record<number, object>])[]) {
+  const spans = requests.flatMap(([calls, logs], n): RecordedSpan[] => {
+    const common = { trace: String(n + 1).padStart(32, '0'), service: 'web' };
+    const idOf = (at: number): string => String(at).padStart(16, '0');
+    const [start, end] = [calls[0]![1] - 2, calls.at(-1)![1] + 20];
+    const events = Object.entries(logs).map(([at, fields]) => ({ name: 'done', at: Number(at), fields }));
+    return [
+      {
+        ...common,
+        id: idOf(start),
+        parent: undefined,
+        kind: 'server',
+        name: `POST /r${n}`,
+        start,
+        end,
+        attributes: {},
+        events,
+      },
+      ...calls.map(([name, at, host = 'primary']): RecordedSpan => {
+        const attributes = { 'db.system.name': 'postgresql', 'db.query.text': name, 'server.address': host };
+        return {
+          ...common,
+          id: idOf(at),
+          parent: idOf(start),
+          kind: 'client',
+          name,
+          start: at,
+          end: at + 5,
+          attributes,
+        };
+      }),
+    ];
+  });
+  const { traces } = spanFile(encodeShop(spans));
+  return runToEnd(recordedOrder(traces, traces)).facts.map((fact) => ({
+    kind: fact.kind,
+    at: Number(fact.at.id),
+    isOneOfLoop: orderFactWords(fact, recordedNames(traces)).text.includes('one of 3 equal calls'),
+  }));
+}
+
+it('relates two statements by a column whose value both requests record', () => {
+  const check = (plate: string) =>
+    factsOfLogged(
+      [
+        [['INSERT INTO sessions (account_id, plate, zone) VALUES ($1, $2, $3)', 10]],
+        { 20: { accountId: 3, plate: 'AB1', zone: 'B' } },
+      ],
+      [
+        [['SELECT id FROM sessions WHERE plate = $1 AND zone = $2', 750, 'replica']],
+        { 760: { fineId: 9, plate, zone: 'B' } },
+      ],
+    );
+  expect(check('AB1')).toMatchObject([{ kind: 'other-server', at: 750 }]);
+  expect(check('CD2')).toEqual([]);
+});
+
+it('marks the write of a loop that the log pairs with the order, and otherwise the earliest as one of several', () => {
+  const job = (logs: Record<number, object>, otherAt = 50) =>
+    factsOfLogged(
+      [
+        [
+          ['SELECT id FROM orders', 10],
+          [WRITE, 100],
+          [WRITE, 200],
+          [WRITE, 300],
+        ],
+        logs,
+      ],
+      [[[WRITE, otherAt]], { [otherAt + 6]: { orderId: 2 } }],
+    );
+  const logsAt = (...times: number[]) => Object.fromEntries(times.map((at, n) => [at, { orderId: n + 1 }]));
+  const paired = [{ kind: 'read-then-write', at: 200, isOneOfLoop: false }];
+  expect(job(logsAt(106, 206, 306))).toEqual(paired);
+  expect(job(logsAt(95, 195, 295))).toEqual(paired);
+  expect(job(logsAt(106, 206, 306), 250)).toEqual([]);
+  expect(job({ 20: { orderIds: [1, 2, 3] } })).toEqual([{ kind: 'read-then-write', at: 100, isOneOfLoop: true }]);
+});
+
 it('draws the race among 10,000 requests, and counts the others', { tags: 'slow' }, () => {
   const reads = Array.from({ length: 9998 }, (_, n): Request => [
     'GET /orders/1',

@@ -83,7 +83,8 @@ function brokenResult(explanation: Explanation, incident: Incident, lead: Lead):
   if (explanation.spans.firstEvent[lead.marked.span]! < 0 && result!.event < 0) return [];
   const broken: string[] = [];
   if (!events.includes(result!.event)) broken.push('the result is not drawn');
-  if (steps.at(-1)?.events[0] !== result!.event) broken.push('the last step is not the result');
+  if (!steps.some((step) => step.events[0] === result!.event)) broken.push('the result is no step');
+  if (steps.some((step, n) => n > 0 && step.events[0]! <= steps[n - 1]!.events[0]!)) broken.push('a step goes back');
   const reasons = [...calls, ...incident.work].flatMap(({ reason }) => reason ?? []);
   if (new Set(reasons).size !== reasons.length) broken.push('an error is printed twice');
   const count = countIn(lead.label);

@@ -41,7 +41,7 @@ export function createExplanationView(store: Store, transport: Transport, onChan
   let chosen: { readonly run: number; readonly comparison: TimeComparison } | undefined;
   return {
     template(run, explanation, note) {
-      if (explanation.together !== undefined) return togetherSection(explanation.together, transport);
+      if (explanation.together !== undefined) return togetherSection(explanation.together, transport, note);
       const span = explanation.focus && explanation.root;
       const comparison = chosen?.run === run.number && span === undefined ? chosen.comparison : explanation.comparison;
       const missing = [missingText(explanation), sharedBatchText(explanation)].filter(Boolean).join(' ');

@@ -4,10 +4,12 @@ import type { TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { formatDuration } from '../../../src/base/wording/duration';
 import { oneLine } from '../../../src/base/wording/text';
+import { tracesOfReference } from '../../../src/trace/file-parts';
 import type { Explanation } from '../../../src/trace/span-report/explanation';
 import { OVERLAPS_HEADING, overlapText, overlapsIntro } from '../../../src/trace/span-report/overlap-text';
 import type { OverlappingRequest } from '../../../src/trace/span-report/overlaps';
 import { qualifiedName } from '../../../src/trace/span-report/text';
+import { MAX_DRAWN_REQUESTS, requestName } from '../../../src/trace/span-report/together';
 import type { Transport } from '../../store/host/transport';
 import type { Run } from '../../store/store';
 import { createLimits } from './limits';
@@ -36,8 +38,13 @@ export function createOverlapList(
     limits.resetFor(subject);
     if (checked.subject !== subject) checked = { subject, traces: new Set() };
     const { requests } = overlaps;
-    const chosen = requests.map((request) => request.summary.trace).filter((trace) => checked.traces.has(trace));
-    const draw = (others: readonly string[]): void => showTraces(transport, [...new Set([summary.trace, ...others])]);
+    const { together } = explanation;
+    const drawn = together === undefined ? [summary.trace] : tracesOfReference(together.reference);
+    const room = Math.min(MAX_OTHERS, MAX_DRAWN_REQUESTS - drawn.length);
+    const chosen = requests
+      .map((request) => request.summary.trace)
+      .filter((trace) => checked.traces.has(trace) && !drawn.includes(trace));
+    const draw = (others: readonly string[]): void => showTraces(transport, [...new Set([...drawn, ...others])]);
     const toggle = (trace: string): void => {
       if (!checked.traces.delete(trace)) checked.traces.add(trace);
       onChange();
@@ -45,7 +52,11 @@ export function createOverlapList(
     const item = (request: OverlappingRequest): TemplateResult => {
       const { trace, us, failed } = request.summary;
       const name = oneLine(qualifiedName(request.summary));
-      const isFull = chosen.length >= MAX_OTHERS && !chosen.includes(trace);
+      const text = html`<span class="quiet">${oneLine(overlapText(request, spans.end[span]! - spans.start[span]!))}</span>`;
+      const number = 1 + (together?.requests.findIndex((each) => each.trace === trace) ?? -1);
+      if (number > 0)
+        return html`<li><span><strong>${requestName(number)}</strong> <bdi>${name}</bdi> ${text}</span></li>`;
+      const isFull = chosen.length >= room && !chosen.includes(trace);
       const box = html`<input type="checkbox" aria-label="Also draw ${name}" title="Also draw this request"
         .checked=${live(chosen.includes(trace))} ?disabled=${isFull} @change=${() => toggle(trace)} />`;
       return html`<li>
@@ -53,7 +64,7 @@ export function createOverlapList(
         <span>
           <button class="link" title="Draw this request together with the current one" ?disabled=${isFull} @click=${() => draw([...chosen, trace])}
             ><bdi>${name}</bdi> <span class="amount">${formatDuration(us)}</span>${failed ? ', failed' : ''}</button>
-          <span class="quiet">${oneLine(overlapText(request, spans.end[span]! - spans.start[span]!))}</span>
+          ${text}
         </span>
       </li>`;
     };
@@ -64,7 +75,7 @@ export function createOverlapList(
       ${requests.length === 0 ? nothing : html`<ul>${requests.slice(0, shown).map(item)}</ul>`}
       <p class="actions">
         ${limits.moreButton('requests', shown, requests.length)}
-        ${chosen.length === 0 ? nothing : html`<button class="link draw-checked" @click=${() => draw(chosen)}>Draw ${chosen.length + 1} requests together</button>`}
+        ${chosen.length === 0 ? nothing : html`<button class="link draw-checked" @click=${() => draw(chosen)}>Draw ${chosen.length + drawn.length} requests together</button>`}
       </p>
     </section>`;
   };

@@ -12,8 +12,7 @@ export function createOverlapQuery<T>(
 ): (run: Run, explanation: Explanation, span: number) => T | undefined {
   let inputs: readonly unknown[] = [];
   let loaded: { readonly subject: string; readonly data: T } | undefined;
-  return ({ number, info }, { summary, keys, together }, span) => {
-    if (together !== undefined) return undefined;
+  return ({ number, info }, { summary, keys }, span) => {
     const subject = `${summary.trace} ${span} ${keys?.spans[span]}`;
     const next = [number, subject, info.executions];
     if (next.some((input, k) => input !== inputs[k])) {

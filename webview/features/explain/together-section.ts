@@ -11,7 +11,7 @@ import {
   togetherLimits,
   togetherTitle,
 } from '../../../src/trace/span-report/together';
-import type { DrawnRequest, Together } from '../../../src/trace/span-report/together';
+import type { DrawnRequest, OfferedRequest, Together } from '../../../src/trace/span-report/together';
 import type { Transport } from '../../store/host/transport';
 import { icon } from '../../ui/icon';
 import { showTraces } from './show-traces';
@@ -25,7 +25,12 @@ export function togetherHeading(together: Together, transport: Transport): Templ
   </div>`;
 }
 
-export function togetherSection(together: Together, transport: Transport): TemplateResult {
+/** `note` is the start of the chapter note of the marked statement. */
+export function togetherSection(
+  together: Together,
+  transport: Transport,
+  note: TemplateResult | typeof nothing,
+): TemplateResult {
   const { facts, lead, requests } = together;
   const drawn = tracesOfReference(together.reference);
   const item = (request: DrawnRequest, index: number): TemplateResult => {
@@ -43,6 +48,7 @@ export function togetherSection(together: Together, transport: Transport): Templ
   const further = facts.slice(lead === undefined ? 0 : 1);
   return html`<div class="explanation-view together">
     <ul class="requests">${requests.map(item)}</ul>
+    ${note}
     ${otherRequests(together, drawn, transport)}
     ${further.map((text) => html`<p>${text}</p>`)}
     ${togetherLimits(together).map((text) => html`<p class="quiet">${text}</p>`)}
@@ -54,17 +60,24 @@ export function togetherSection(together: Together, transport: Transport): Templ
 }
 
 function otherRequests(
-  { others }: Together,
+  { others, keyWriters = [] }: Together,
   drawn: readonly string[],
   transport: Transport,
-): TemplateResult | typeof nothing {
-  if (others === undefined) return nothing;
+): TemplateResult {
   const isFull = drawn.length >= MAX_DRAWN_REQUESTS;
   const title = isFull ? `A diagram has at most ${MAX_DRAWN_REQUESTS} requests` : 'Add this request to the diagram';
-  const item = ({ trace, text, afterUs }: (typeof others.nearest)[number]): TemplateResult =>
+  const item = ({ trace, text, afterUs }: OfferedRequest): TemplateResult =>
     html`<li><button class="link" title=${title} ?disabled=${isFull} @click=${() => showTraces(transport, [...drawn, trace])}>${icon('add')}
       <bdi>${oneLine(text)}</bdi>, ${formatDuration(Math.abs(afterUs))} ${afterUs < 0 ? 'before' : 'after'} ${requestName(1)}</button></li>`;
-  const isComplete = others.nearest.length === others.count;
-  return html`<p class="quiet">${isComplete ? 'Not drawn:' : `${others.text}. The nearest are:`}</p>
-    <ul class="requests others" aria-label="Requests that are not drawn">${others.nearest.map(item)}</ul>`;
+  const list = (
+    intro: string,
+    label: string,
+    offered: readonly OfferedRequest[] = [],
+  ): TemplateResult | typeof nothing =>
+    offered.length === 0
+      ? nothing
+      : html`<p class="quiet">${intro}</p><ul class="requests others" aria-label=${label}>${offered.map(item)}</ul>`;
+  const intro = others?.nearest.length === others?.count ? 'Not drawn:' : `${others!.text}. The nearest are:`;
+  return html`${list(intro, 'Requests that are not drawn', others?.nearest)}
+    ${list('Not drawn, but last wrote a cache key of these requests:', 'Requests that wrote a cache key', keyWriters)}`;
 }

@@ -29,7 +29,8 @@ export function watchWideSequence(
   };
 }
 
-/** A scenario keeps its chapter note beside the diagram. */
+/** A scenario keeps its chapter note beside the diagram. Several requests need their numbers and times, which are at its left. */
 function mayMoveSide(run: Run): boolean {
+  if (run.explanation?.together !== undefined) return true;
   return run.info.kind === 'trace' && (!hasFindings(run) || run.columns.nodes.length >= MIN_LANES_WITH_FINDINGS);
 }

@@ -104,7 +104,7 @@ function startTogether(state: StoreState, current: CurrentStep, run: Run, explan
   state.spanSelection = restored && { ...restored, isStep: true };
   if (restored !== undefined || current.hasMoved) return state.notify('step');
   const { result, steps } = shownIncident(run, state.view).incident;
-  const step = result === undefined ? steps[0] : steps.at(-1);
+  const step = steps.find(({ events }) => events[0] === result?.event) ?? steps[0];
   if (step !== undefined) selectSpans(state, current, { spans: [step.span], isStep: true }, step.events[0]);
 }
 

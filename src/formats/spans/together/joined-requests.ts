@@ -1,10 +1,13 @@
 /** Joins the spans of several requests into one list. A batch that handles several of them is in that list once. */
 import { inStartOrder } from '../../../span-analysis/follow/identifier-index';
+import type { Gap } from '../../../span-analysis/overlaps/gaps';
+import { overlapsOf } from '../../../span-analysis/overlaps/overlaps';
 import type { ListedTrace } from '../../../span-analysis/trace-list';
 import { ownRecords } from '../../../spans/batches/own-records';
 import { factsOf, withFacts } from '../../../spans/facts/read-facts';
 import type { Log, Span } from '../../../spans/span';
 import { rootOf } from '../../../spans/trace-groups';
+import type { Overlaps } from '../../../trace/span-report/overlaps';
 
 export interface JoinedRequests {
   /** In the order of their start, so the result does not depend on the request from which the reader came. */
@@ -36,6 +39,20 @@ export function joinRequests(traces: readonly ListedTrace[]): JoinedRequests {
       requestOfSpan[index] = ++owners[index]! === 1 ? n + 1 : 0;
   const logs = [...new Set(requests.flatMap((request) => request.logs ?? []))];
   return { requests, spans, logs, requestOfSpan, indexOf, rootIndexOf: (request) => indexOf(rootOf(request.spans)!) };
+}
+
+/** Lists the requests at the same time as one of the joined spans, as the view of its own request does. */
+export function* overlapsOfJoined(
+  { requests, indexOf }: JoinedRequests,
+  span: number,
+  all: readonly ListedTrace[],
+  gap: Gap | undefined,
+): Generator<void, Overlaps | undefined> {
+  for (const { spans } of requests) {
+    const own = spans.findIndex((each) => indexOf(each) === span);
+    if (own >= 0) return yield* overlapsOf(spans, own, all, gap);
+  }
+  return undefined;
 }
 
 /** In Zipkin's format, the two sides of a call share their ID. */

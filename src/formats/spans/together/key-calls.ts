@@ -26,7 +26,7 @@ export interface Subject {
 }
 
 /** A pool that has a free connection answers sooner. */
-const MIN_WAIT_NS = 20_000_000;
+export const MIN_POOL_WAIT_NS = 20_000_000;
 
 export function keyCallsOf(
   joined: JoinedRequests,
@@ -39,7 +39,7 @@ export function keyCallsOf(
   const where = (isWanted: (own: readonly Use[]) => boolean): number[][] => targets.filter(isWanted).map(spansOf);
   const owned = [...spans.keys()].filter((span) => requestOfSpan[span]! > 0);
   const failures = owned.filter((span) => isStoreCall(spans[span]!) && hasFailed(spans[span]!)).map((span) => [span]);
-  const waits = owned.filter((span) => isConnectionWait(spans[span]!) && durationOf(spans[span]!) >= MIN_WAIT_NS);
+  const waits = owned.filter((span) => isConnectionWait(spans[span]!) && durationOf(spans[span]!) >= MIN_POOL_WAIT_NS);
   const groups = (): number[][] => {
     // Shared writes alone would fill the picture with the rows of an outbox, so they follow the messages.
     if (subject === undefined)

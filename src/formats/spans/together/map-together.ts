@@ -2,6 +2,7 @@
 import { recordedOrder } from '../../../span-analysis/follow/recorded-order';
 import { countedRequests, routeAndStatus } from '../../../span-analysis/follow/order-text';
 import { clockDoubt } from '../../../span-analysis/overlaps/candidates';
+import { gapOfFile } from '../../../span-analysis/overlaps/gaps';
 import { isStoreCall } from '../../../span-analysis/overlaps/store';
 import type { ListedTrace } from '../../../span-analysis/trace-list';
 import { factsOf } from '../../../spans/facts/read-facts';
@@ -12,16 +13,17 @@ import type { TraceBuilder } from '../../../trace/builder';
 import { togetherReference } from '../../../trace/file-parts';
 import type { Identifier } from '../../../trace/identifier';
 import { explainedOf } from '../../../trace/span-report/explained';
+import type { OverlapSearch } from '../../../trace/span-report/explained';
 import type { Explanation, Finding } from '../../../trace/span-report/explanation';
 import { isNeutral } from '../../../trace/span-report/finding-kinds';
 import { spanLabel } from '../../../trace/span-report/operation';
 import { togetherTitle } from '../../../trace/span-report/together';
-import type { Together, TogetherStatements } from '../../../trace/span-report/together';
+import type { OfferedRequest, Together, TogetherStatements } from '../../../trace/span-report/together';
 import { setOriginFacts } from '../../../trace/trace';
 import { mapSpans } from '../map';
 import type { MapOptions } from '../map';
 import { withCallLabels } from './call-labels';
-import { joinRequests } from './joined-requests';
+import { joinRequests, overlapsOfJoined } from './joined-requests';
 import type { JoinedRequests } from './joined-requests';
 import { keyCallsOf } from './key-calls';
 import { overlapFactOf } from './overlap-facts';
@@ -58,7 +60,7 @@ export function* mapTogether(
     spans: withCallLabels(builder.trace, explained.explanation.spans, joined.spans),
   };
   const order = yield* recordedOrder(joined.requests, others, followed);
-  const statements = statementsOf(joined, order.facts, yield* overlapFactOf(joined.requests));
+  const statements = statementsOf(joined, order.facts, yield* overlapFactOf(joined.requests, order));
   const findings = repeatsInOneRequest(whole.findings, joined).slice(0, 1);
   const statedIn = (explanation: Explanation, isShared: boolean): TogetherStatements => {
     const stated = wordStatements(joined, statements, explanation.spans, isShared);
@@ -67,17 +69,23 @@ export function* mapTogether(
   };
   const stated = statedIn(whole, false);
   const subject = stated.lead && statements[0];
+  const isDrawn = ({ summary }: ListedTrace): boolean => traces.some((each) => each.summary.trace === summary.trace);
   const together: Together = {
     ...stated,
     reference: togetherReference(traces.map(({ summary }) => summary.trace)),
     requests: joined.requests.map((request) => {
       const [{ trace, service, us, failed }, span] = [request.summary, joined.rootIndexOf(request)];
       const status = factsOf(joined.spans[span]!).result.httpStatus;
-      return { trace, span, service, name: spanLabel(whole.spans, span), status, us, failed };
+      const isKeyWriter = order.keyWriters.some(({ summary }) => summary.trace === trace);
+      return { trace, span, service, name: spanLabel(whole.spans, span), status, us, failed, isKeyWriter };
     }),
     requestOfSpan: joined.requestOfSpan,
     identifier: order.identifier,
     others: otherRequests(order.others, joined.requests[0]!),
+    keyWriters: nearestRequests(
+      order.keyWriters.filter((each) => !isDrawn(each)),
+      joined.requests[0]!,
+    ),
     keyCalls: subject === undefined && findings.length > 0 ? [] : keyCallsOf(joined, whole.messages, subject),
     attempts: whole.findings.flatMap((finding) =>
       finding.kind === 'retry' && finding.delivery === undefined && isInOneRequest(finding, joined)
@@ -110,9 +118,17 @@ export function* mapTogether(
     findings,
     together,
   };
+  const overlaps: OverlapSearch = {
+    of: (span) => overlapsOfJoined(joined, span, others, gapOfFile(options.holes ?? [])),
+    // The statements replace the lines of a request's report.
+    *lines() {
+      yield;
+      return [];
+    },
+  };
   setOriginFacts(builder.trace, {
     kind: 'spans',
-    explained: { ...explained, explanation, overlaps: undefined, sharedStatements: (copy) => statedIn(copy, true) },
+    explained: { ...explained, explanation, overlaps, sharedStatements: (copy) => statedIn(copy, true) },
   });
   return notes;
 }
@@ -131,14 +147,17 @@ function isInOneRequest({ spans }: Finding, { requestOfSpan }: JoinedRequests): 
 
 function otherRequests(others: readonly ListedTrace[], first: ListedTrace): Together['others'] {
   if (others.length === 0) return undefined;
+  return { count: others.length, text: countedRequests(others), nearest: nearestRequests(others, first) };
+}
+
+function nearestRequests(others: readonly ListedTrace[], first: ListedTrace): OfferedRequest[] {
   const startUsOf = ({ spans }: ListedTrace): number => (rootOf(spans)!.start ?? 0) / 1000;
-  const nearest = others
+  return others
     .map((request) => ({ request, afterUs: startUsOf(request) - startUsOf(first) }))
     .sort((a, b) => Math.abs(a.afterUs) - Math.abs(b.afterUs))
     .slice(0, MAX_OFFERED_REQUESTS)
     .sort((a, b) => a.afterUs - b.afterUs)
     .map(({ request, afterUs }) => ({ trace: request.summary.trace, text: routeAndStatus(request), afterUs }));
-  return { count: others.length, text: countedRequests(others), nearest };
 }
 
 function hostDoubtOf({ requests }: JoinedRequests): Together['hosts'] {

@@ -7,13 +7,12 @@ import type { Span } from '../../../spans/span';
 import type { Lead } from '../../../trace/incident/incident';
 import type { SpanTable } from '../../../trace/span-report/explanation';
 import { spanLabel } from '../../../trace/span-report/operation';
-import { CONFLICT_NOTES, POOL_NOTE } from '../../../trace/span-report/overlaps';
 import type { BackgroundNote } from '../../../trace/span-report/overlaps';
 import { requestName } from '../../../trace/span-report/together';
 import type { TogetherStatements } from '../../../trace/span-report/together';
 import type { JoinedRequests } from './joined-requests';
 import type { Subject } from './key-calls';
-import { overlapFactWords } from './overlap-facts';
+import { isAboutRows, overlapFactWords } from './overlap-facts';
 import type { OverlapFact, StatementWords } from './overlap-facts';
 
 export interface Statement extends Subject {
@@ -24,10 +23,7 @@ export interface Statement extends Subject {
 
 const MAX_CALL_CHARS = 80;
 
-/**
- * Returns the most specific statement first. A database's own error and a wait for a pool are more specific than any
- * order. Any other overlap says less than a statement of the order, so it is omitted beside one.
- */
+/** Returns the most specific statement first. */
 export function statementsOf(
   { indexOf }: JoinedRequests,
   order: readonly OrderFact[],
@@ -41,17 +37,15 @@ export function statementsOf(
     words: (names) => orderFactWords(fact, names),
   }));
   if (overlap === undefined) return ofOrder;
-  const { kind, call, others } = overlap;
-  const isAboutRows = kind === 'cache' || kind === 'read-then-write';
+  const { kind, background, call, others } = overlap;
   const ofOverlap: Statement = {
     spans: [call, ...others.map((other) => other.call)].map(indexOf),
-    marked: { span: indexOf(call), at: isAboutRows ? 'start' : 'end' },
-    resource: kind === 'pool' ? 'pool' : isAboutRows ? 'rows' : 'locks',
-    background: kind === 'pool' ? POOL_NOTE : CONFLICT_NOTES[kind],
+    marked: { span: indexOf(call), at: isAboutRows(kind) ? 'start' : 'end' },
+    resource: kind === 'pool' ? 'pool' : isAboutRows(kind) ? 'rows' : 'locks',
+    background,
     words: (names, isShared) => overlapFactWords(overlap, names, isShared),
   };
-  if (kind === 'deadlock' || kind === 'serialization' || kind === 'pool') return [ofOverlap, ...ofOrder];
-  return ofOrder.length > 0 ? ofOrder : [ofOverlap];
+  return [ofOverlap, ...ofOrder];
 }
 
 /** `table` has the names of the view, or those of a shared copy. */
