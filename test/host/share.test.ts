@@ -119,7 +119,7 @@ test('the outputs of a subtree have no other call', async () => {
 test('the export of one request offers an annotated diagram of several, and names its requests', async () => {
   const sharer = await Sharer.open(FILES);
   await inFile(1, 0)(sharer);
-  await sharer.club.run('addNote', { event: 5, text: 'Both wait' });
+  await sharer.club.run('addNoteToWhole', { text: 'Both wait' });
   await sharer.showTraces([traceIdOf(1)]);
   await sharer.showView(SCENES.timeline);
   for (const entry of await sharer.entries())

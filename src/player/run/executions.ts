@@ -59,7 +59,8 @@ export function inSpanTrace(loaded: LoadedRun, reference: string): LoadedRun {
   if (relationTo(loaded.trace, reference) !== 'other') return loaded;
   const { trace, missing } = spanPartOf(loaded.trace)!.read!(reference);
   const notes = loaded.notes.map((note) => {
-    if (relationTo(trace, note.part) !== 'own') return note;
+    // A note of another part is pinned again too, because its event is an index into the former trace.
+    if (note.event < 0 && relationTo(trace, note.part) !== 'own' && note.spans === undefined) return note;
     const parsed = parseLocationHeading(note.pin ?? '');
     const { place } = splitSpans(note.spans ?? '', parsed.ok ? parsed.place : {});
     const caption = note.writtenAt ?? '';
@@ -159,7 +160,7 @@ function omissionOf(names: readonly string[], maxNamed = MAX_NAMED): string[] {
 
 /** A note keeps its event if it has one. Otherwise its rule may match in the other execution. */
 function movedNote(note: PinnedNote, from: Trace, to: Trace): PinnedNote {
-  if (relationTo(to, note.part) !== 'own') return note;
+  if (relationTo(to, note.part) !== 'own') return { ...note, event: -1 };
   const { was, until: _, ...content } = note;
   const parsed = parseLocationHeading(note.pin ?? '');
   const place = parsed.ok ? parsed.place : {};

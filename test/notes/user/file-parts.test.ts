@@ -107,6 +107,18 @@ test('an export has a note only on the page of its diagram, and reports the othe
   expect(executionsToShow(loaded, false)[0].notes).toMatchObject([{ text: 'On 2', event: 0 }]);
 });
 
+test('the export of a linked span trace has no note of the first trace', () => {
+  const traces = tracesOf('zipkin', zipkin(['a', 'b']));
+  const notes = traces.map((trace, k) => ({
+    ...noteOn(trace)[0]!,
+    place: { at: { kind: 'begin' as const } },
+    text: `On ${k + 1}`,
+  }));
+  const file = { trace: traces[0]!, notes: pinReaderNotes(notes, traces[0]!, []) };
+  const { loaded } = linkedEvent(file, { path: '', fragment: linkTo('', traces[1]!, 0, 2).slice(1) });
+  expect(executionsToShow(loaded, false)[0].notes).toMatchObject([{ text: 'On 2', event: 0 }]);
+});
+
 test('an exported link follows its diagram to another position', () => {
   const fragment = linkTo('', tracesOf('mermaid', FIRST + SECOND)[1]!, 0, 2).slice(1);
   const linkedIn = (text: string) =>
