@@ -1,6 +1,7 @@
 /** Chooses the rows of a picture with a lead: first its evidence, and then as much context as a screen holds. */
 import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
 import { findingKind } from '../span-report/finding-kinds';
+import { largeRows } from '../span-report/named-spans';
 import { operationOf } from './choice';
 import type { Choice, Size } from './choice';
 import type { Lead } from './incident';
@@ -24,6 +25,7 @@ const SMALL: Size = { rows: 8, lanes: LANES };
 const NEAREST_CALLERS = 4;
 const MAX_SINGLE_OFFERS = 24;
 const MAX_OTHER_FINDINGS = 8;
+const MAX_SLOWEST_ROWS = 2;
 /** A call is slow from this share of its handler, and from this duration. */
 const SLOW_SHARE = 0.25;
 const SLOW_US = 100_000;
@@ -56,7 +58,7 @@ export function chooseLeadRows(all: Rows, lead: Lead, choice: Choice): Set<Row> 
 
 /** `beside` are the other calls of the lead's handlers. Each offer is less important than the one before it. */
 function chooseContext(all: Rows, beside: readonly Row[], others: readonly OtherFinding[], choice: Choice): void {
-  const { spans, time, summary, root } = all.explanation;
+  const { spans, root } = all.explanation;
   const offer = (isWanted: (row: Row) => boolean, limit: Size): void =>
     choice.offerGroups(beside.filter(isWanted), limit);
   offer((row) => hasFlag(spans, row, SPAN_FLAG.writes | SPAN_FLAG.failed), FULL);
@@ -67,9 +69,6 @@ function chooseContext(all: Rows, beside: readonly Row[], others: readonly Other
   if (forwarded.length === 1) choice.offer(forwarded, CALM);
   for (const { rows, costsOnlyTime } of others) if (costsOnlyTime) choice.offer(rows, FULL);
   offer((row) => !hasFlag(spans, row, SPAN_FLAG.query), CALM);
-  const [slowest] = time;
-  if (slowest && slowest.us > Math.max(SLOW_US, summary.us * SLOW_SHARE))
-    choice.offer(ownRowsAt(all, [slowest.span]), CALM);
   // A message that was published twice has a finding for each of its consumers.
   for (const { rows } of others) choice.offer(rows, rows[0]?.call?.kind === 'delivery' ? SMALL : CALM);
   // A publish without any delivery would look like a lost message.
@@ -82,6 +81,15 @@ function chooseContext(all: Rows, beside: readonly Row[], others: readonly Other
   );
   choice.offerGroups(writesAfterPublishes(all, choice.rows), FULL);
   offer((row) => !hasFlag(spans, row, SPAN_FLAG.begins | SPAN_FLAG.besideStatement), SMALL);
+}
+
+/** A picture without the work that took most of the time would misrepresent the request, so these rows have no limit. */
+export function forceSlowestRows(all: Rows, choice: Choice): void {
+  const { explanation } = all;
+  const minUs = Math.max(SLOW_US, explanation.summary.us * SLOW_SHARE);
+  const slow = largeRows(explanation).filter(({ us }) => us > minUs);
+  const spans = slow.toSorted((a, b) => b.us - a.us).map(({ span }) => span);
+  for (const row of ownRowsAt(all, spans).slice(0, MAX_SLOWEST_ROWS)) choice.force(pathTo(row).slice(-NEAREST_CALLERS));
 }
 
 /** A finding is near if it has a row of the lead's paths, or a call of their handlers. Another consumer is not near. */

@@ -7,7 +7,7 @@ import { createChoice, lanesOf, sizeOf } from './choice';
 import type { Choice } from './choice';
 import { foldedRows, foldsOf, repeatFoldId } from './folds';
 import type { DrawnCall, Incident, IncidentOptions, IncidentResult, Lead } from './incident';
-import { chooseLeadRows, forceWithPath, isSlowCall } from './lead-rows';
+import { chooseLeadRows, forceSlowestRows, forceWithPath, isSlowCall } from './lead-rows';
 import { missingHandlerOf } from './message-spans';
 import { SCREEN, chooseOverviewRows, contentRows } from './overview-rows';
 import { furtherReasonsOf, reasonsOf } from './reasons';
@@ -73,7 +73,9 @@ export function selectIncident(columns: Columns, explanation: Explanation, optio
 function chooseRows(all: Rows, lead: Lead | undefined, choice: Choice): Set<Row> | undefined {
   const { together } = all.explanation;
   if (together !== undefined) return void chooseTogetherRows(all, together, lead, choice);
-  return lead === undefined ? void chooseOverviewRows(all, choice) : chooseLeadRows(all, lead, choice);
+  const evidence = lead === undefined ? void chooseOverviewRows(all, choice) : chooseLeadRows(all, lead, choice);
+  forceSlowestRows(all, choice);
+  return evidence;
 }
 
 function repeatRules(all: Rows, lead: Lead | undefined, pinned: readonly Row[]): RepeatRules {
