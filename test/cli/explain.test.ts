@@ -54,7 +54,7 @@ it('prints exactly the documented JSON fields', async () => {
   expect(
     [json, ...json.findings, json.time[0], json.path[0], json.against, json.against.time[0], ...json.traces].map(keys),
   ).toEqual([
-    'trace service name start ms spans failed status rootMissing missingSpans findings time path after against problems traces',
+    'trace service name start ms spans failed status rootMissing missingSpans findings messages time path after against problems traces',
     'kind service name count ms spans twice text',
     'kind service name count ms spans ok type message attempts text',
     'service name within ms',

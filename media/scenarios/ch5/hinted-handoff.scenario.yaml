@@ -15,9 +15,6 @@ expect:
 verdict:
   at: { kind: deliver, type: HandOff, node: replica-1 }
   text: The fallback replica hands the write off after the partition, so the replicas converge.
-labels:
-  - { event: quorum, where: { reached: true }, say: "quorum: {have} of {of} contacted" }
-  - { event: quorum, say: "{have} of {of} contacted, needs {need}" }
 notes:
   - at: { kind: deliver, type: HandOff }
     see: ch5/quorums#sloppy-quorums-and-hinted-handoff

@@ -30,7 +30,9 @@ test.each(files.map(({ path }) => idOf(path)).filter(isOnPath))('in %s, equal me
     // A saga sends the same request to each service, but its step at “card” is a payment.
     const message = JSON.stringify([labelOf(trace, send), body, to === 'card']);
     const { name, suffix } = arrowText(frame, { send, end: trace.partner[send]! });
-    labels.set(message, (labels.get(message) ?? new Set<string>()).add(name + suffix));
+    // A label may start with its sender, as a vote does whose arrow passes other lanes.
+    const text = (name + suffix).replace(`${trace.header.nodes[trace.node[send]!]!.id}: `, '');
+    labels.set(message, (labels.get(message) ?? new Set<string>()).add(text));
   }
   expect([...labels].filter(([, texts]) => texts.size > 1)).toEqual([]);
 });

@@ -60,7 +60,9 @@ describe('a new scenario', () => {
       const run = runOf(text);
       const { world, about, verdict, expect: expectations, notes } = run.scenario;
       expect({ ...world, title: '' }).toEqual({ ...original.world, title: '', faults: [] });
-      expect([about, verdict, expectations, notes]).toEqual([undefined, undefined, [], []]);
+      expect([about, verdict, notes]).toEqual([undefined, undefined, []]);
+      // A session guarantee or an isolation level is checked only if an expectation names it.
+      expect(expectations.filter(({ kind }) => kind !== 'session' && kind !== 'isolation')).toEqual([]);
       expect(text.split('\n').length).toBeLessThan(50);
 
       const [ownFaults = ''] = /# Or uncomment.*\n(?: {2}# - .*\n)+/.exec(text) ?? [];
