@@ -18,11 +18,11 @@ vi.mock('../../webview/ui/motion', () => ({ finishMotion() {}, requestMotion() {
 vi.mock('../../webview/ui/lesson/burst', () => ({ createBurstDetector: () => () => false }));
 // A layout is most of the cost of opening a page, and the screen stays the same.
 vi.mock('../../src/player/run/fit-run', async (original) => {
-  const { fitRun } = await original<typeof Layout>();
+  const { fitRun, ...others } = await original<typeof Layout>();
   const layouts = new WeakMap<object, unknown>();
   const cached = (...args: Parameters<typeof fitRun>): unknown =>
     layouts.get(args[0]) ?? layouts.set(args[0], fitRun(...args)).get(args[0]);
-  return { fitRun: cached };
+  return { ...others, fitRun: cached };
 });
 
 const location = { hash: '' };
