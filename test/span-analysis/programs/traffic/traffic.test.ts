@@ -32,5 +32,7 @@ it('gives a poison message all its deliveries and no row, and every other messag
 it('writes a file with a trace for each request', () => {
   const { spans, messages } = interpretTraffic(generateTraffic(0));
   const { traces } = spanFile(new TextEncoder().encode(encodeTraffic(spans)));
-  expect(traces.map(({ summary }) => summary.trace)).toEqual(expect.arrayContaining(messages.map(({ root }) => root.trace)));
+  expect(traces.map(({ summary }) => summary.trace)).toEqual(
+    expect.arrayContaining(messages.map(({ root }) => root.trace)),
+  );
 });

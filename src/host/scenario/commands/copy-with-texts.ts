@@ -1,16 +1,16 @@
 /** Copies a bundled scenario into the workspace with its narration and its expectations, so that a teacher can edit those. */
 import type { Uri } from 'vscode';
-import { MODELS } from '../../models/registry';
-import { copyText } from '../../scenario/edit/copy-text';
-import { openDraft } from '../../scenario/edit/draft';
-import { isBundled } from '../bundled-files';
-import { loadScenarioFiles } from '../code/protocol-files';
-import { nameOf, readText } from '../files';
-import type { Host } from '../host';
-import { closeSource } from '../open';
-import { copyReaderNotes } from './copy-reader-notes';
-import { areSiblings, createScenario } from './create-scenario';
-import { currentText } from './extended-files';
+import { MODELS } from '../../../models/registry';
+import { copyText } from '../../../scenario/edit/copy-text';
+import { openDraft } from '../../../scenario/edit/draft';
+import { isBundled } from '../../bundled-files';
+import { loadScenarioFiles } from '../../code/protocol-files';
+import { nameOf, readText } from '../../files';
+import type { Host } from '../../host';
+import { closeSource } from '../../open';
+import { copyReaderNotes } from '../../documents/copy-reader-notes';
+import { areSiblings, createScenario } from '../../documents/create-scenario';
+import { currentText } from '../../documents/extended-files';
 
 /** Writes one file, copies the user's notes, and opens the copy's text beside its diagram. */
 export async function copyWithTexts(host: Host, source: Uri): Promise<Uri | undefined> {
