@@ -3,7 +3,7 @@ import { SPAN_FLAG, SPAN_ROLE } from '../span-report/explanation';
 import type { Explanation, Finding } from '../span-report/explanation';
 import { findingKind, isNeutral, verdictOf } from '../span-report/finding-kinds';
 import { opensOnFinding } from '../span-report/selection';
-import { failsEveryDelivery, lateReturnOf, retryBehind } from './related-findings';
+import { failsEveryDelivery, lateReturnOf, retryBehind, writesNamedBy } from './related-findings';
 
 /** A repeated write comes first, even before the error of a failed request, because that error is not its worst effect. */
 export function openingFinding(explanation: Explanation): number | undefined {
@@ -25,14 +25,16 @@ export function opensAsSequence(explanation: Explanation): boolean {
   if (explanation.together !== undefined) return true;
   const finding = explanation.findings[openingFinding(explanation) ?? -1];
   if (finding === undefined || findingKind(finding).costsOnlyTime) return false;
-  if (lateReturnOf(explanation, finding) !== undefined) return true;
+  if (finding.kind === 'late' || lateReturnOf(explanation, finding) !== undefined) return true;
   return (
     explanation.findings.some(isRepeatOrTimeout) || finding.spans.slice(0, 1).some((span) => isInJob(explanation, span))
   );
 }
 
+/** A late response without a write only follows from the failure that made its caller give up. */
 function isRepeatOrTimeout(finding: Finding): boolean {
-  if (finding.kind === 'late' || finding.kind === 'duplicate' || (finding.operations?.length ?? 0) > 0) return true;
+  if (finding.kind === 'duplicate' || (finding.operations?.length ?? 0) > 0) return true;
+  if (finding.kind === 'late') return writesNamedBy(finding).length > 0;
   if (finding.kind !== 'retry') return false;
   return (
     finding.queued !== undefined ||

@@ -3,7 +3,7 @@ import { AGENT_STEP, SPAN_FLAG } from '../span-report/explanation';
 import { namedSpans } from '../span-report/named-spans';
 import { lanesOf } from './choice';
 import type { Choice, Size } from './choice';
-import { isSlowCall } from './lead-rows';
+import { forceSlowestRows, isSlowCall } from './lead-rows';
 import { hasFlag } from './rows';
 import type { Row, Rows } from './rows';
 
@@ -26,6 +26,7 @@ export function chooseOverviewRows(all: Rows, choice: Choice): void {
   const { spans } = all.explanation;
   const content = contentRows(all);
   if (choice.offer(content, SCREEN)) return;
+  forceSlowestRows(all, choice);
   const byDepth = content.toSorted((a, b) => a.depth - b.depth);
   const isStoreCall = (row: Row): boolean => hasFlag(spans, row, SPAN_FLAG.query);
   const between = byDepth.filter((row) => row.call !== undefined && !isStoreCall(row));

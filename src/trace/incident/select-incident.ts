@@ -73,7 +73,8 @@ export function selectIncident(columns: Columns, explanation: Explanation, optio
 function chooseRows(all: Rows, lead: Lead | undefined, choice: Choice): Set<Row> | undefined {
   const { together } = all.explanation;
   if (together !== undefined) return void chooseTogetherRows(all, together, lead, choice);
-  const evidence = lead === undefined ? void chooseOverviewRows(all, choice) : chooseLeadRows(all, lead, choice);
+  if (lead === undefined) return void chooseOverviewRows(all, choice);
+  const evidence = chooseLeadRows(all, lead, choice);
   forceSlowestRows(all, choice);
   return evidence;
 }

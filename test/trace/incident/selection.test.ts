@@ -95,6 +95,16 @@ it.each([
   ],
   ['an exception', false, () => recorded('checkout-exception.otlp.jsonl')],
   ['a loop', false, () => traceOfSpans([{ ...ROOT, ms: [0, 310] }, ...sequential('a'.repeat(30))])],
+  [
+    'a late response without a write, after a failure',
+    false,
+    () =>
+      traceOfSpans([
+        { ...ROOT, failed: true },
+        call('quote', 1, 50, { failed: true, message: 'timed out' }),
+        { on: 'rates', kind: 'server', parent: 1, ms: [2, 400] },
+      ]),
+  ],
   ['a healthy request', false, () => traceOfSpans([ROOT, ...sequential('ab')])],
 ])('for %s, the sequence diagram opens first: %s', (_, isFirst, traceOf) => {
   expect(opensAsSequence(explainedOf(traceOf())!.explanation)).toBe(isFirst);
