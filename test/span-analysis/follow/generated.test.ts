@@ -54,9 +54,10 @@ it.for(RACES)('states the planted race %s, and nothing about the other orders', 
     const { spans, orders } = generateShop(seed, race);
     const planted = orders.map(({ marked }) => (marked === undefined ? [] : [`${race} ${marked.id}`]));
     expect(marksOf(orders, spans), `seed ${seed}`).toEqual(planted);
-    // Only messages reach the consumers, so their skew can hide a race. It must not create one.
+    // Only messages reach the consumers, so their skew can hide a race. It can also move a publish to the end of the
+    // recording, where its message may still be on its way. It must not create a statement.
     const hidden = orders.map(() => []);
-    const allowed = race === 'overtaken' ? [planted, hidden] : [planted];
+    const allowed = race === 'overtaken' || race === 'no-consumer' ? [planted, hidden] : [planted];
     expect(allowed, `seed ${seed}, skewed`).toContainEqual(marksOf(orders, withSkewedClocks(spans, seed)));
   }
 });
