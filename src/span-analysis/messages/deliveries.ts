@@ -1,5 +1,6 @@
 /** Assigns the receipts of one message to its consumers, and counts the deliveries to each. */
 import { addTo } from '../../base/structures/collections';
+import { processKeyOf } from '../../spans/request-identity';
 import { isSameProcess } from '../../spans/span';
 import type { Delivery } from '../../trace/queues/queue-message';
 import { SPAN_FLAG } from '../../trace/span-report/explanation';
@@ -50,8 +51,8 @@ function byInstanceIfBroadcast(graph: SpanGraph, receipts: readonly Receipt[]): 
   if (!isBroadcast) return [receipts];
   const byInstance = new Map<string, Receipt[]>();
   for (const receipt of receipts) {
-    const { instance, machine, attributes } = graph.spans[receipt.span]!.process;
-    addTo(byInstance, JSON.stringify([instance, machine, attributes['process.pid']]), receipt);
+    const { process } = graph.spans[receipt.span]!;
+    addTo(byInstance, `${process.machine}\n${processKeyOf(process)}`, receipt);
   }
   return [...byInstance.values()];
 }

@@ -80,5 +80,5 @@ export function mayRepeatMessage(spans: readonly Span[]): boolean {
 }
 
 function isRedelivered(link: Link, consumer: Span): boolean {
-  return link.attributes !== undefined && (linkedMessageFacts(link, consumer)?.deliveryCount ?? 0) > 1;
+  return (linkedMessageFacts(link, consumer)?.deliveryCount ?? 0) > 1;
 }

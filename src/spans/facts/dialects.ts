@@ -114,7 +114,13 @@ const CONVENTIONS: readonly Dialect[] = [
   {
     name: 'OpenTelemetry, RabbitMQ',
     source: `${OTEL}/semantic-conventions/blob/main/docs/messaging/rabbitmq.md`,
-    keys: { routingKey: ['messaging.rabbitmq.destination.routing_key', 'messaging.rabbitmq.routing_key'] },
+    keys: {
+      routingKey: [
+        'rabbitmq.destination.routing_key',
+        'messaging.rabbitmq.destination.routing_key',
+        'messaging.rabbitmq.routing_key',
+      ],
+    },
   },
   {
     name: 'OpenTelemetry, Pub/Sub and Service Bus',

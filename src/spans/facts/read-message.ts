@@ -25,6 +25,7 @@ const SEND = /^(?:send|publish|create)$/;
 /** A number or a UUID between the dots of a routing key, or the random name of a reply queue. */
 const KEY_VALUE = /(?<=^|[.:/])(?:\d+|[\da-f-]{16,})(?=[.:/]|$)|(?<=^amq\.gen-|^amq\.rabbitmq\.reply-to\.).+/gi;
 /** A placeholder such as `<generated>` stands for the queues of all instances. */
+const NAMES_ITS_QUEUE = /^(?:@opentelemetry\/instrumentation-amqplib$|io\.opentelemetry\.rabbitmq-)/;
 const QUEUE_IN_NAME = /^(?![<(])(\S+) process$/;
 const MAX_KEY_CHARS = 255;
 
@@ -63,9 +64,12 @@ export function readMessage(span: Span, fields: Fields): MessageFacts | undefine
   };
 }
 
-/** amqplib and the Java agent record the exchange as the destination, and have the queue only in the name of the span. */
-function rabbitQueueOf({ kind, name }: Span, exchange?: string, routingKey?: string): string | undefined {
-  if (kind !== 'consumer' || routingKey === undefined) return undefined;
+/**
+ * amqplib and the Java agent record the exchange as the destination, and have the queue only in the name of the span.
+ * Any other instrumentation may put a handler or a type of message there.
+ */
+function rabbitQueueOf({ kind, name, scope = '' }: Span, exchange?: string, routingKey?: string): string | undefined {
+  if (kind !== 'consumer' || routingKey === undefined || !NAMES_ITS_QUEUE.test(scope)) return undefined;
   const queue = QUEUE_IN_NAME.exec(name)?.[1];
   return [exchange, routingKey, `${exchange}.${routingKey}`].includes(queue) ? undefined : queue;
 }

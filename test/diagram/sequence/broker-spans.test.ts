@@ -54,6 +54,7 @@ const RECORDINGS: Record<string, Span[]> = {
     span('message/client', 8, 8.3, {
       ...messaging('rabbitmq', 'consumer', 'process', { 'messaging.rabbitmq.routing_key': 'paid' }),
       name: 'shipping.q process',
+      scope: 'io.opentelemetry.rabbitmq-2.7',
     }),
     span('message/listener', 9, 20, messaging('rabbitmq', 'consumer', 'process')),
   ],

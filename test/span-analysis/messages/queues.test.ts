@@ -5,12 +5,13 @@ import { explain, span } from '../spans';
 
 const INSERT = { 'db.system.name': 'postgresql', 'db.query.text': 'INSERT INTO shipments VALUES ($1)' };
 const RABBIT = { 'messaging.system': 'rabbitmq', 'messaging.destination.name': 'shop' };
+const AMQPLIB = '@opentelemetry/instrumentation-amqplib';
 const PAID = { ...RABBIT, 'messaging.rabbitmq.routing_key': 'order.paid' };
 
 function delivery(id: string, at: number, machine: string, name: string, attributes: Attributes): Span[] {
   const on = { service: 'shipping', machine };
   return [
-    span(`p/${id}`, at, at + 10, { ...on, kind: 'consumer', name, attributes }),
+    span(`p/${id}`, at, at + 10, { ...on, kind: 'consumer', name, attributes, scope: AMQPLIB }),
     span(`${id}/${id}-insert`, at + 1, at + 5, { ...on, kind: 'client', attributes: INSERT }),
   ];
 }
@@ -59,6 +60,11 @@ describe.for([300, 30_000])('a second instance that gets the message after %i ms
   ])('may have its own copy: %o, %s', ([attributes, first, second]) => {
     expect(textsOf(attributes, first, second).join()).not.toMatch(/was (?:written|delivered) twice/);
   });
+});
+
+it('takes no name of a hand-written span for a queue', () => {
+  const spans = ['a', 'b', 'c'].flatMap((id, n) => delivery(id, 20 + n, id, 'PriceChanged process', PAID));
+  expect(report(PAID, ...spans.map((each) => ({ ...each, scope: 'shop' }))).texts).toEqual([]);
 });
 
 describe('the spans of RabbitMQ’s client and of a listener', () => {
