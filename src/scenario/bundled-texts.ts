@@ -9,27 +9,31 @@ import bundledTexts from './generated/bundled-texts.json';
 import { setupHash } from './same-outcome';
 import type { Scenario } from './scenario';
 
-/** By the key of a text: the keys of the setups that have it. */
-export type SetupsOfTexts = Record<string, string[]>;
+/** By the key of a setup: the keys of its texts, separated by spaces. Every exported page has this table, so it is compact. */
+export type TextsOfSetups = Record<string, string>;
 
 /** By the id of the model. */
-const TEXTS: { readonly [model: string]: SetupsOfTexts } = bundledTexts;
-const KEY_DIGITS = 10;
+const TEXTS: { readonly [model: string]: TextsOfSetups } = bundledTexts;
+const KEY_DIGITS = 8;
 const setupKeys = new WeakMap<WorldSpec, string>();
 
 export function describesOtherSetup(text: string, world: WorldSpec): boolean {
-  const setups = world.model.sources === undefined ? TEXTS[world.model.id]?.[textKey(text)] : undefined;
-  return setups !== undefined && !setups.includes(setupKey(world));
+  const table = world.model.sources === undefined ? TEXTS[world.model.id] : undefined;
+  if (table === undefined) return false;
+  const key = textKey(text);
+  const setups = Object.keys(table).filter((setup) => table[setup]!.includes(key));
+  return setups.length > 0 && !setups.includes(setupKey(world));
 }
 
 /** Returns the table for the bundled scenarios of one model. */
-export function setupsOfTexts(scenarios: readonly Scenario[]): SetupsOfTexts {
-  const table: SetupsOfTexts = {};
+export function textsOfSetups(scenarios: readonly Scenario[]): TextsOfSetups {
+  const table: TextsOfSetups = {};
   for (const scenario of scenarios) {
     const { title, about, verdict, notes, world } = scenario;
     const texts = [title, about, verdict?.text, ...notes.map(({ text }) => text), ...frameTexts(scenario)];
-    for (const key of texts.flatMap((text) => (text ? textKey(text) : [])))
-      table[key] = [...new Set([...(table[key] ?? []), setupKey(world)])];
+    const keys = texts.flatMap((text) => (text ? textKey(text) : []));
+    const setup = setupKey(world);
+    table[setup] = [...new Set([...(table[setup]?.split(' ') ?? []), ...keys])].join(' ');
   }
   return table;
 }

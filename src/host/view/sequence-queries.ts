@@ -2,7 +2,8 @@
 import type { Scene } from '../../diagram/scene/scene';
 import { sceneOf } from '../../diagram/content/scene-of';
 import type { SceneOverlays } from '../../diagram/content/scene-of';
-import { sequenceBefore, sequenceDiagramOf } from '../../diagram/content/sequence/diagram';
+import { sequenceDiagramOf } from '../../diagram/content/sequence/diagram';
+import { sequenceBefore } from '../../diagram/content/sequence/event-diagram';
 import { sequenceOf } from '../../formats/mermaid/write';
 import type { Requests } from '../../rpc/messages';
 import { isDrawnByMermaid } from '../../trace/authored';

@@ -118,6 +118,15 @@ export function fitEnding(open: ScaledRun, size: Size): ScaledRun {
   return zoomed;
 }
 
+/** Returns the ending with its foot. At the scale of the steps, it keeps their rows, so that nothing moves. */
+export function fitEndingWithFoot(open: ScaledRun, size: Size): ScaledRun {
+  const whole = fitEnding(open, size);
+  if (whole.scale < open.scale) return withFoot(whole, size);
+  if (open.foot === undefined) return whole;
+  const scale = Math.min(open.scale, size.heightPx / (open.heightPx + HEADS_PX + open.foot.heightPx));
+  return scale >= MIN_SCALE ? { ...open, scale } : { ...open, foot: undefined };
+}
+
 /** Spaces the rows of a short story for the height of `size`. Labels are omitted only to fit it at the min scale. */
 function withFittedRows(unfitted: ScaledRun, size: Size, layout?: StepsLayout): ScaledRun {
   const { run, scale, steps, labelCount } = unfitted;

@@ -2,7 +2,7 @@
 import { runToEnd } from '../../base/job';
 import { headFacts, stepTime } from '../../diagram/content/heads/head-facts';
 import type { HeadFacts } from '../../diagram/content/heads/head-facts';
-import { sequenceBefore, sequenceDiagramOf } from '../../diagram/content/sequence/diagram';
+import { diagramOfEvents, sequenceBefore } from '../../diagram/content/sequence/event-diagram';
 import { frameOf } from '../../diagram/content/sequence/frame';
 import type { Row, RowRange, SequenceDiagram } from '../../diagram/content/sequence/rows';
 import { withDepartures } from '../../diagram/content/sequence/view/linked-rows';
@@ -50,7 +50,7 @@ function createSequence(open: OpenRun): OpenSequence {
   const visible = { ...partOf(run), story: run.everything !== true, letters: lettersOfNotes(run.notes) };
   const part = { ...visible, laneOwners: ownersOf(trace, visible), notes: run.notes };
   const story = frameOf(scene, run.events, part);
-  const whole = sequenceDiagramOf(scene, part);
+  const whole = diagramOfEvents(scene, part);
   const wholeEvents = run.events.length <= MAX_STEADY_EVENTS ? run.events : undefined;
   return {
     whole,

@@ -1,8 +1,8 @@
 /** Computes one model's part of the tables of verdicts and remedies. The build runs it, and caches the result. */
 import { runToEnd } from '../../base/job';
 import type { BundledRemedy, RemedyName } from '../../scenario/bundled-remedy';
-import { setupsOfTexts } from '../../scenario/bundled-texts';
-import type { SetupsOfTexts } from '../../scenario/bundled-texts';
+import { textsOfSetups } from '../../scenario/bundled-texts';
+import type { TextsOfSetups } from '../../scenario/bundled-texts';
 import type { BundledVerdict } from '../../scenario/bundled-verdict';
 import { createLab } from '../experiment';
 import { causesKey, neededKinds } from '../original-causes';
@@ -15,7 +15,7 @@ import type { RuleFinder } from './verdicts';
 interface RemedyTables {
   readonly remedyRuns: Record<string, BundledRemedy>;
   readonly verdicts: Record<string, BundledVerdict>;
-  readonly texts: SetupsOfTexts;
+  readonly texts: TextsOfSetups;
   readonly partialRemedies: Record<string, RemedyName>;
   readonly causes: Record<string, string[][]>;
   readonly fixes: Record<string, string[]>;
@@ -28,7 +28,7 @@ export function remedyTablesOf(scenarios: readonly BundledScenario[], ruleFor: R
   return {
     remedyRuns,
     verdicts: verdictsOf(runs, remedyRuns, ruleFor),
-    texts: setupsOfTexts(scenarios.map(({ scenario }) => scenario)),
+    texts: textsOfSetups(scenarios.map(({ scenario }) => scenario)),
     partialRemedies: partialRemediesOf(runs),
     causes: causesOf(runs),
     fixes: fixesOf(runs),

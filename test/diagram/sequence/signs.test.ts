@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../../src/base/job';
 import { sceneOf } from '../../../src/diagram/content/scene-of';
-import { sequenceBefore } from '../../../src/diagram/content/sequence/diagram';
+import { sequenceBefore } from '../../../src/diagram/content/sequence/event-diagram';
 import { drawSequence } from '../../../src/diagram/sequence/draw/picture';
 import type { SvgNode } from '../../../src/diagram/sequence/draw/svg-node';
 import { sequenceHit } from '../../../src/diagram/sequence/hit';

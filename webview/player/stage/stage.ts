@@ -10,7 +10,7 @@ import { FONT_PX as TIMELINE_FONT_PX } from '../../../src/diagram/timeline/frame
 import { FONT_PX } from '../../../src/formats/svg/page';
 import { HEADS_PX } from '../../../src/formats/svg/lane-headers';
 import type { TimelineSteps } from '../../../src/player/deck';
-import { fitAtScale, fitEnding, withFoot, zoomedToFit } from '../../../src/player/run/fit-run';
+import { fitAtScale, fitEndingWithFoot, withFoot, zoomedToFit } from '../../../src/player/run/fit-run';
 import type { ScaledRun, Size } from '../../../src/player/run/fit-run';
 import type { OpenRun } from '../../../src/player/run/open-run';
 import type { StopDescription } from '../../../src/trace/stops';
@@ -124,7 +124,7 @@ function drawDragged(stage: HTMLElement, open: ScaledRun, screen: Screen): void 
 function endingOf(open: ScaledRun, size: Size): ScaledRun {
   const cached = endings.get(open);
   if (cached?.widthPx === size.widthPx && cached.heightPx === size.heightPx) return cached.whole;
-  const whole = withFoot(fitEnding(open, size), size);
+  const whole = fitEndingWithFoot(open, size);
   endings.set(open, { ...size, whole });
   return whole;
 }
