@@ -3,7 +3,7 @@ import { roundedRect } from '../../diagram/figures/pen';
 import type { Frame } from '../../diagram/frame/frame';
 import type { Caption, Placed } from '../../diagram/layout/strips';
 import { positionToY } from '../../diagram/placement/row-positions';
-import { placeStrips } from '../../diagram/strips/place';
+import { placeStrips, startOffsetPx } from '../../diagram/strips/place';
 import { createStringLayer } from './string-layer';
 
 type PlacedCaption = Placed & { readonly content: Caption };
@@ -24,7 +24,12 @@ export function createHeldTexts(frame: Frame): (topY: number, futureY: number) =
     );
     const top = base + topY;
     const endOf = ({ content }: PlacedCaption): number => Math.min(yOf(content.to), base + futureY);
-    const scrolled = captions.filter((text) => text.top < top && top + text.content.alongPx < endOf(text));
+    // The text of a block stays at its start until the block ends.
+    const topOf = ({ content, top: finalTop }: PlacedCaption): number =>
+      content.isOfPeriod && yOf(content.to) > base + futureY
+        ? Math.min(finalTop, yOf(content.from) + startOffsetPx(content))
+        : finalTop;
+    const scrolled = captions.filter((text) => topOf(text) < top && top + text.content.alongPx < endOf(text));
     const [plates, texts] = [createStringLayer(false), createStringLayer(false)];
     const bottoms = new Map<number, number>();
     for (const text of scrolled) {
@@ -32,7 +37,7 @@ export function createHeldTexts(frame: Frame): (topY: number, futureY: number) =
       const y = bottoms.get(text.x) ?? 0;
       const { typeset, acrossPx, alongPx } = text.content;
       const isCovering = (other: PlacedCaption): boolean =>
-        other.x === text.x && other.top >= top && other.top < top + y + alongPx;
+        other.x === text.x && topOf(other) >= top && topOf(other) < top + y + alongPx;
       if (captions.some(isCovering)) continue;
       bottoms.set(text.x, y + alongPx + GAP_PX);
       plates.path(0, `strip-plate ${tintOf(text, top)}`, roundedRect(acrossPx, alongPx), text.x - acrossPx / 2, y);
