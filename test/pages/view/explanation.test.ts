@@ -60,6 +60,8 @@ test('opens at the first finding, and selects spans from the findings, the time 
 
 test('opens the findings for a comparison that the user has chosen', async () => {
   const view = await stage.open({ spans: recorded('checkout-timeout.otlp.jsonl'), first: true, width: 600 });
+  await view.command('showDiagram');
+  await view.page.locator('[data-run]').first().waitFor();
   await view.page.evaluate(() => {
     const run = Number(document.querySelector('[data-run]')!.getAttribute('data-run'));
     const other = { trace: 'ab12', service: 'storefront', name: 'POST /checkout', us: 100_000, spans: 1 };

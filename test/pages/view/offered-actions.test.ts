@@ -104,7 +104,7 @@ async function showRecording(scene: string, content: Buffer): Promise<void> {
     },
     [scene, content.toString()] as const,
   );
-  await view.page.locator('.stage [data-run]').first().waitFor({ state: 'attached' });
+  await view.page.locator('.stage [data-run], fl-sequence-view svg.sequence').first().waitFor({ state: 'attached' });
 }
 
 async function offeredKeys(): Promise<Action[]> {
