@@ -80,7 +80,10 @@ test('highlights and reveals the current line without rendering again', async ()
   });
   await drawn();
   expect(await panels.text()).toContain('Events 41–80');
-  await panels.page.locator('fl-sequence-view svg').evaluate((svg) => svg.setAttribute('data-kept', 'yes'));
+  await panels.page
+    .locator('fl-sequence-view .scroller svg')
+    .first()
+    .evaluate((svg) => svg.setAttribute('data-kept', 'yes'));
   await panels.change({ highlight: [38] });
   const layout = await panels.page.evaluate(() => {
     const root = document.querySelector('fl-sequence-view')!.shadowRoot!;
@@ -98,7 +101,7 @@ test('highlights and reveals the current line without rendering again', async ()
   expect(layout.below).toBeGreaterThanOrEqual(0);
   expect(layout.above).toBeGreaterThanOrEqual(0);
   expect(Math.abs(layout.heads)).toBeLessThan(2);
-  expect(await panels.page.locator('fl-sequence-view svg').first().getAttribute('data-kept')).toBe('yes');
+  expect(await panels.page.locator('fl-sequence-view .scroller svg').first().getAttribute('data-kept')).toBe('yes');
 });
 
 test('counts notes as lines', async () => {

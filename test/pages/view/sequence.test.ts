@@ -13,7 +13,7 @@ beforeAll(async () => {
 afterEach(() => view?.close());
 afterAll(() => stage?.close());
 
-const pictureText = (): Promise<string | null> => view.page.locator('fl-sequence-view svg').textContent();
+const pictureText = (): Promise<string | null> => view.page.locator('fl-sequence-view svg.sequence').textContent();
 
 test('selects a line by a click, and steps without rendering again', async () => {
   view = await stage.open({ scene: 'reply-lost', first: true, query: '&story' });
