@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A file that is cut at any byte is refused with the cause, or says that it is incomplete, unless it is still valid. */
 import { constants, gzipSync, zstdCompressSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The stored results of a lesson are used where they apply, and never change a page or a handout. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A list skips parts of the analysis, and must still have the summary of each trace's report. */
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';

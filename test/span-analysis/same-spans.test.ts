@@ -1,3 +1,4 @@
+// @module-tag slow
 /** What must not matter: the same spans as the rows of a database, and through the receiver. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

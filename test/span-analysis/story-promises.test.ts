@@ -1,3 +1,4 @@
+// @module-tag slow
 /** The promises of the steps and the pictures, checked on generated programs. The oracle is their interpreter. */
 import { describe, expect, it } from 'vitest';
 import type { SvgOptions } from '../../src/formats/svg/options';

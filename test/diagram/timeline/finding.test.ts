@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A picture says what failed or was slow: its sentence, its axis, its fills and its legend. */
 import { expect, test } from 'vitest';
 import { textWidthPx } from '../../../src/diagram/layout/labels';

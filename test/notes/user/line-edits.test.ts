@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Writes a note on each line of generated stories and logs, edits them, and checks where the notes are. */
 import { describe, expect, test } from 'vitest';
 import { noteRuleFor } from '../../../src/notes/user/event-rule';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** A program has the same report, whichever library records it. */
 import { expect, it } from 'vitest';
 import { seeds } from '../../sampling';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest';
 import { freshSeeds } from '../../sampling';
 import { encode } from '../programs/encode';
