@@ -47,7 +47,7 @@ async function annotateWithKeyboard(workbench: Workbench): Promise<void> {
   await page.keyboard.press('Alt+F8');
   await expect.poll(announced).toMatch(/^Step 7 of 8, 130 ms: alice is charged twice/);
   await page.keyboard.press('w');
-  await expect.poll(announced).toMatch(/^Why: The shop has charged alice/);
+  await expect.poll(announced).toMatch(/^Why: The request has arrived\. The shop has charged alice/);
   // VS Code binds this key too, but the diagram must get it.
   await page.keyboard.press('ControlOrMeta+ArrowUp');
   await expect.poll(announced).toMatch(/^Step \d of 8, 130 ms: The shop /);
