@@ -74,7 +74,9 @@ describe('a new scenario', () => {
       const enabled = (line: string): Outcome => runOf(text.replace(line, line.slice(2)));
       expect(faults.length + original.world.faults.length).toBeGreaterThan(0);
       for (const line of faults) expect(behaviourOf(enabled(line)), line).not.toEqual(behaviourOf(run));
-      for (const line of checks) expect(enabled(line).expectations, line).toMatchObject([{ ok: true }]);
+      const isAdded = ({ text: check }: { text: string }): boolean =>
+        run.expectations.every((own) => own.text !== check);
+      for (const line of checks) expect(enabled(line).expectations.filter(isAdded), line).toMatchObject([{ ok: true }]);
     },
   );
 
