@@ -69,6 +69,11 @@ describe('a generated program', { timeout: 600_000 }, () => {
     }, 'reason');
   });
 
+  it('has the reason of a failed request in a picture that marks a repeated write', () => {
+    const program = generateProgram(481_718, 'reason');
+    expect(viewsWithout(open(encode(interpret(program).spans, program.spelling)).trace, REASON)).toEqual([]);
+  });
+
   it('has the whole reason of a query among parallel statements, in a narrow timeline', () => {
     const program = generateProgram(417_648, 'reason');
     const { trace } = open(encode(interpret(program).spans, program.spelling));

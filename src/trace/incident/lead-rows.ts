@@ -43,6 +43,8 @@ export function chooseLeadRows(all: Rows, lead: Lead, choice: Choice): Set<Row> 
   const others = otherFindings(all, new Set(choice.rows));
   // A linked job has no path from the request that caused it.
   choice.force(ownRowsAt(all, [all.explanation.root]));
+  // The first finding says why the request failed, also if a repeated write is marked instead.
+  if (all.explanation.summary.failed) choice.offer(others[0]?.rows.slice(0, 1) ?? [], FULL);
   for (const { rows, isNear, costsOnlyTime } of others) if (isNear && !costsOnlyTime) choice.offer(rows, FULL);
   const evidence = new Set(choice.rows);
   const subjects = own.filter((row) => evidence.has(row) && (row.call?.kind !== 'publish' || row === marked));
