@@ -128,8 +128,10 @@ function mayBeOwnCopy(graph: SpanGraph, receipt: Receipt, earlier: Receipt): boo
   return !isSameInstance(graph, receipt, earlier) && (queue === undefined || queue !== earlierQueue);
 }
 
-function workQueueOf({ facts }: SpanGraph, { span, firstRecord = span }: Receipt): string | undefined {
-  return facts[firstRecord]!.message?.workQueue;
+/** A RabbitMQ stream gives each instance a copy, and its spans equal those of a queue. So its name excludes no broadcast. */
+function workQueueOf({ facts }: SpanGraph, { span }: Receipt): string | undefined {
+  const { system, workQueue } = facts[span]!.message ?? {};
+  return system === 'rabbitmq' ? undefined : workQueue;
 }
 
 function isOtherPublish(a: Receipt, b: Receipt): boolean {

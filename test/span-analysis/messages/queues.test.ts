@@ -42,7 +42,6 @@ describe.for([300, 30_000])('a second instance that gets the message after %i ms
     [queueOf('aws_sqs'), 'orders process'],
     [queueOf('AmazonSQS'), 'orders process'],
     [queueOf('servicebus'), 'orders process'],
-    [PAID, 'shipping process'],
   ])('from one queue writes twice: %o', ([attributes, name]) => {
     const texts = textsOf(attributes, name);
     expect(texts[0]).toMatch(/^INSERT shipments was written twice/);
@@ -52,6 +51,7 @@ describe.for([300, 30_000])('a second instance that gets the message after %i ms
   it.for<[Attributes, string, string?]>([
     [queueOf('kafka'), 'orders process'],
     [queueOf('gcp_pubsub'), 'orders process'],
+    [PAID, 'events.stream process'],
     [PAID, 'shop process'],
     [PAID, 'order.paid process'],
     [PAID, 'shop.order.paid process'],
@@ -88,7 +88,7 @@ describe('the spans of RabbitMQ’s client and of a listener', () => {
   });
 
   it('show a redelivery from one queue', () => {
-    const { texts } = report(PAID, ...pair('a', 20, 'a', 'q'), ...pair('b', 50, 'b', 'q'));
+    const { texts } = report(PAID, ...pair('a', 20, 'a', 'q'), ...pair('b', 50, 'a', 'q'));
     expect(texts[0]).toMatch(/^INSERT shipments was written twice/);
   });
 
