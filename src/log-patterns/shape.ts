@@ -39,7 +39,7 @@ const rule = record('a pattern', {
     }),
     'A message arrives.',
   ),
-  note: optional(template, 'A label in the story. @name is the node that the group “name” refers to.'),
+  note: optional(template, 'A label in the diagram. @name is the node that the group “name” refers to.'),
   observer: optional(
     boolean,
     'The pattern applies only in a log that names no role, such as that of a router. Members report roles more exactly.',
@@ -127,7 +127,7 @@ export const patternFile = record('a pattern file', {
     'True if a leader commits without a majority, so that two leaders can both accept writes.',
   ),
   staleLeader: optional(template, 'A sentence that says what a stale leader can do. Default: it cannot commit.'),
-  routine: optional(list(word, 'a message type', 0, 50), 'Message types that the story omits, such as heartbeats.'),
+  routine: optional(list(word, 'a message type', 0, 50), 'Message types that the key events omit, such as heartbeats.'),
   programs: optional(
     list(word, 'the name of a program', 2, 10),
     'For a manager that logs the role of a server: its name in the paths of logs, and then the names of that server.',

@@ -20,7 +20,7 @@ interface StarterProject {
 /** The starter without code: a Mermaid diagram that has each form of note. */
 export const STORY_STARTER = {
   id: 'story',
-  title: 'Draw a story',
+  title: 'Write a sequence diagram',
   summary: 'List the messages, crashes and partitions in their order. It needs no protocol and no times.',
   path: 'media/starters/story.mmd',
   terms: termsOf(`

@@ -235,7 +235,7 @@ describe('run', () => {
       await faultline('run', 'reply-lost', '--format', 'svg', '--story'),
       await faultline('run', 'reply-lost', '--format', 'svg'),
     ];
-    expect(story.out).toMatch(/Story: 8 steps, \d+ of 31 events/);
+    expect(story.out).toMatch(/Key events: 8 steps, \d+ of 31 events/);
     expect(story.out).not.toContain('timer-set"');
     expect(all.out).toContain('timer-set"');
   });

@@ -150,7 +150,7 @@ const CASES: readonly Case[] = [
     '2,000 events in a picture',
     () => ['convert', notes(2001), '--to', 'svg'],
     0,
-    /2001 events, counted along each lane/,
+    /2001 events, counted along each lifeline/,
   ],
   [
     '50,000 characters of Mermaid',

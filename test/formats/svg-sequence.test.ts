@@ -36,7 +36,7 @@ test('a whole story has its messages, the cause of its verdict, and its numbered
 test('a part of a story says so, and does not reveal the verdict', () => {
   const events = Array.from(STORY.events!).filter((event) => event <= find(replyLost, { kind: 'lose' }));
   const svg = svgOf(replyLost, { ...STORY, events, isExcerpt: true });
-  expect(textsOf(svg, 'page-facts')).toEqual(['This is a part of the story.']);
+  expect(textsOf(svg, 'page-facts')).toEqual(['This is a part of the diagram.']);
   expect([...textsOf(svg, 'page-sentence'), ...textsOf(svg, 'seq-result')]).toEqual([]);
 });
 

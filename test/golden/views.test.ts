@@ -60,7 +60,7 @@ function votesOf(trace: Trace): string {
   return lines.join('');
 }
 
-/** Lists the overlay of each event in the view Everything. */
+/** Lists the overlay of each event in the view All events. */
 function overlaysOf(trace: Trace, spacing: 'even' | 'scale'): string {
   const { window } = runToEnd(layOutPage(trace, { spacing }));
   const causes = [...trace.cause.subarray(0, trace.length)];

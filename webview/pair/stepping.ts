@@ -179,5 +179,5 @@ export function createStepping(merged: Store, stores: Pair<Store>, pair: StoryPa
 function remarkOf(isRelated: boolean, isAllMatched: boolean, hasDifferences: boolean): string {
   if (!isRelated) return 'Unrelated runs: no matched steps';
   if (!isAllMatched) return '';
-  return hasDifferences ? 'Only the times differ' : 'The stories are the same';
+  return hasDifferences ? 'Only the times differ' : 'The key events are the same';
 }

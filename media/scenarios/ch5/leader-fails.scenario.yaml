@@ -23,12 +23,12 @@ verdict:
   background:
     - { kind: send, to: db-2, node: db-1 }
     - { kind: send, node: db-2 }
-# The story still has each Replicate that changes a log.
+# The key events still include each Replicate that changes a log.
 story: { without: [Replicate] }
 labels:
   - { sends: Write, where: { key: cart }, say: "Write “{value}”" }
   - { sends: Fetch, where: { after: 0 }, say: get log }
-  # A relabelled entry omits its epoch on the lane.
+  # A relabelled entry omits its epoch on the lifeline.
   - { figure: Logs, say: "{key}: {value}" }
 controls:
   - { label: Rewind the old leader, set: params.rejoin, from: keep, to: rewind }

@@ -33,7 +33,7 @@ verdict:
 labels:
   - { sends: Write, where: { key: 12A }, say: "book seat {key}" }
   - { sends: Ok, where: { value: null }, say: confirmed }
-  # A relabelled entry omits its epoch on the lane.
+  # A relabelled entry omits its epoch on the lifeline.
   - { figure: Logs, say: "{key}: {value}" }
 notes:
   - at: { kind: lose, type: Heartbeat, from: monitor, to: db-1, nth: 1 }

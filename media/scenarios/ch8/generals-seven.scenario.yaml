@@ -25,7 +25,7 @@ verdict:
 notes:
   - at: { kind: send, node: lieutenant-1, type: Relay, nth: 1 }
     see: ch8/byzantine-faults#message-complexity
-    text: The second round starts. Each lieutenant relays the general’s order to all other lieutenants. The story shows only the messages of lieutenant-1.
+    text: The second round starts. Each lieutenant relays the general’s order to all other lieutenants. The key events include only the messages of lieutenant-1.
   - at: { kind: send, node: lieutenant-1, type: Relay, nth: 6 }
     see: ch8/byzantine-faults#message-complexity
     text: The third round starts. Each lieutenant relays the reports of the second round, because lieutenant-6 may have sent conflicting reports.

@@ -12,7 +12,7 @@ export const FIRST_EXAMPLES: readonly Example[] = [
 export const COMMAND_EXAMPLES: { readonly [command: string]: readonly Example[] } = {
   run: [
     ['run reply-lost', 'check the expectations of a bundled scenario'],
-    ['run reply-lost --story --out story.svg', 'save its diagram'],
+    ['run reply-lost --story --out key-events.svg', 'save its diagram'],
   ],
   explain: [
     ['explain reply-lost', 'the causes, the remedies and the steps'],

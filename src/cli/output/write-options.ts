@@ -15,7 +15,7 @@ export const VIEW_OPTION = {
 
 export const STORY_OPTION = {
   name: 'story',
-  summary: 'For svg and mermaid: draw the story, as the editor shows it, instead of every event.',
+  summary: 'For svg and mermaid: draw the key events, as the editor shows them, instead of all events.',
 };
 
 function themeOf(args: Args): Pick<WriteOptions, 'theme'> {

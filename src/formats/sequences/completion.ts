@@ -38,7 +38,7 @@ const FORMS: readonly (readonly [label: string, snippet: string, detail: string]
   ['2 of 3 votes (yes: …)', '${1:2} of ${2:3} votes (yes: $3)', 'The votes of a quorum.'],
   ['clock: …', 'clock: ${1:10:00:05}', 'A clock reading: a time or a number.'],
   ['stores … = …', 'stores ${1:x} = ${2:1}', 'A stored value. Its timestamp can follow in parentheses.'],
-  ['[violation] …', '[violation] ${1:text}', 'The failure of the story.'],
+  ['[violation] …', '[violation] ${1:text}', 'The failure that the diagram shows.'],
   ['[ok] …', '[ok] ${1:text}', 'A success.'],
 ];
 

@@ -64,7 +64,7 @@ export const BLOCK_KEYS: { readonly [key: string]: string } = {
   to: 'The last event that is shown.',
   step: 'The event that is marked.',
   caption: 'The text below the picture.',
-  show: 'The events that are shown: story (the default) or everything.',
+  show: 'The events that are shown: `story` for the key events (the default), or `everything` for all events.',
   view: 'The diagram: space-time (the default) or sequence.',
 };
 const MAX_BLOCK_CHARS = 100_000;

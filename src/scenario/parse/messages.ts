@@ -53,7 +53,7 @@ export function validNamesSuffix(names: readonly string[], suggestion: string | 
 
 /** The suffix of a message about a protocol that does not exist. */
 export const STORY_SUFFIX =
-  '; if no protocol fits, select “Draw a story” in “New Scenario…”, or run `faultline new NAME --from story`';
+  '; if no protocol fits, select “Write a sequence diagram” in “New Scenario…”, or run `faultline new NAME --from story`';
 
 /** Returns the suffix of a message about a role, a node or an operation that a bundled model lacks. */
 export function ownServicesSuffix({ sources }: Model): string {

@@ -246,7 +246,7 @@ const note = record(
   {
     at: optional(eventRule, 'The event that the note is pinned to. Without it, the note belongs to the run.'),
     until: optional(eventRule, 'The last event, if the note is about several. "at" is the first one.'),
-    lane: optional(name('node'), 'The node, if the note is about a lane instead of an event.'),
+    lane: optional(name('node'), 'The node, if the note is about a lifeline instead of an event.'),
     see: optional(
       text(200, SEE, 'a page of the chapter notes, as chapter/page#heading'),
       'A page of the chapter notes and a heading on it: chapter/page#heading.',
@@ -279,7 +279,7 @@ const verdict = record(
     text: required(text(MAX_VERDICT_CHARS), 'The cause and its effect, in one sentence.'),
     result: optional(
       text(MAX_RESULT_CHARS),
-      'The effect in a few words, for the ring. Default: the end of "text", after ", so".',
+      'The effect in a few words, which label the result in the diagram. Default: the end of "text", after ", so".',
     ),
     at: optional(
       eventRule,
@@ -287,7 +287,7 @@ const verdict = record(
     ),
     background: optional(
       list(eventRule, 'an event', 0, MAX_BACKGROUND_RULES),
-      'The events that the finished story draws in gray. A send stands for its arrow. Default: derived from the notes.',
+      'The events to gray out at the last step. A send stands for its arrow. Default: derived from the notes.',
     ),
     highlight: display(highlight, 'The cause, which the diagram marks at the last step.'),
     remedy: optional(boolean, 'Set to false if the event "at" is a failure or a cost. The sentence is then red.'),
@@ -398,22 +398,22 @@ export const scenario = record(
       record('"story"', {
         without: optional(
           list(name('message'), 'a message type', 1, 100),
-          'Message types that the story leaves out, unless a note or an event in it needs them. *Everything* still shows them.',
+          'Message types that the key events omit, unless a note or a key event needs them. *All events* still shows them.',
         ),
         toScale: optional(
           boolean,
-          'Set to true to space the rows of the story by their time, if a duration is the lesson.',
+          'Set to true to space the rows of the key events by their time, if a duration is the lesson.',
         ),
       }),
-      'How the story is drawn: the messages that it leaves out, and the spacing of its rows.',
+      'How the key events are drawn: the messages to omit, and the spacing of the rows.',
     ),
     lanes: display(
       list(name('node'), 'a node', 0, MAX_NODES),
-      'The order of the lanes, from left to right. The other nodes follow in their default order.',
+      'The order of the lifelines, from left to right. The other nodes follow in their default order.',
     ),
     icons: display(
       dictionary('node', choice('icon', NODE_ICONS)),
-      'The icon above the lane, by node. Default: the icon of its role.',
+      'The icon above the lifeline, by node. Default: the icon of its role.',
     ),
     groups: optional(
       dictionary('group', list(name('node'), 'a node', 1, MAX_NODES)),
@@ -579,7 +579,7 @@ function checkNote(
   if (item.until !== undefined && item.at === undefined)
     error('until', 'missing-key', 'a stretch has a beginning too: "at"');
   if (item.lane !== undefined && item.at !== undefined)
-    error('lane', 'exclusive-keys', 'a note is about a lane or about an event: leave out "lane" or "at"');
+    error('lane', 'exclusive-keys', 'a note is about a lifeline or about an event: leave out "lane" or "at"');
 }
 
 function checkExpectation(

@@ -4,7 +4,7 @@
  * - each change of the leader, and each node's first candidacy and first note in an incident;
  * - the message that caused a shown change of role, and the votes for a winner with their requests.
  *
- * The start-up, the final shutdown, repetitions and messages of which only one end was logged are left to *Everything*.
+ * The start-up, the final shutdown, repetitions and messages of which only one end was logged are left to *All events*.
  */
 import type { ClusterFinding, ClusterReport } from '../cluster/report';
 import { bandLookOf } from '../labels/role-styles';

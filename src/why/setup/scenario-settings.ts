@@ -21,7 +21,7 @@ import { latencyParts, describeLatency, withKind, withPart, LATENCY_KINDS } from
 const PARAM = 'param.';
 const LATENCY = 'latency.';
 /** A longer run can have the same story. */
-const ROUTINE_MESSAGES = 'The story omits repeated messages, such as heartbeats. View > Everything shows them.';
+const ROUTINE_MESSAGES = 'The key events omit repeated messages, such as heartbeats. View > All events shows them.';
 
 /** Returns all settings with their current values. */
 export function settingsOf(draft: Draft): SettingsPage {

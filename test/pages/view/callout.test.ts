@@ -52,7 +52,7 @@ test.each([
     await view.show('Sequence diagram');
     await expect.poll(() => textInCard.count()).toBe(1);
     await expect.poll(reference).toBe('none');
-    await view.show('Story');
+    await view.show('Key events');
     await page.locator('.view').waitFor();
   }
   await page.locator('.view').press('ArrowLeft');

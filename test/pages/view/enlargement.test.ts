@@ -98,9 +98,9 @@ test('the scale follows the window, and only a short story is enlarged', async (
   expect(await diagramScale()).toBe(1);
   await view.page.setViewportSize({ width: 1564, height: 955 });
   await expect.poll(diagramScale).toBeCloseTo(1.4, 1);
-  await view.show('Everything');
+  await view.show('All events');
   await expect.poll(diagramScale).toBe(1);
-  await view.show('Story');
+  await view.show('Key events');
   await expect.poll(diagramScale).toBeCloseTo(1.4, 1);
   await showBundled(view, 'raft-figure-8');
   await expect.poll(diagramScale).toBe(1);

@@ -99,7 +99,7 @@ async function openLesson(id: string, options: Parameters<Stage['open']>[0] = {}
   const run = Number(await view.page.locator('[data-run]').first().getAttribute('data-run'));
   const lesson = { sentence: sentenceOf(trace), panels: panelsOf(trace) };
   await send({ type: 'complete', run, total: trace.length, missing: [], ...lesson } as HostMessage);
-  await view.show('Story');
+  await view.show('Key events');
   return trace;
 }
 

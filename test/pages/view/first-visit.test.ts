@@ -228,7 +228,7 @@ test('tells a screen reader no answer, and takes the answer and Next from keys',
   const choiceTexts = await choices.allInnerTexts();
   await expect.poll(() => view.announced()).toContain(`2: ${choiceTexts[1]}`);
   await view.screenshot('predict-keys');
-  for (const name of ['Sequence diagram', 'Story'] as const) {
+  for (const name of ['Sequence diagram', 'Key events'] as const) {
     await view.show(name);
     const unseen = choiceTexts.reduce((text, each) => text.replaceAll(each, ''), await page.evaluate(unseenTexts));
     expect(unseen).not.toMatch(/truncat|Note:|Verdict|write is lost|loses an/);

@@ -43,7 +43,7 @@ test('a short story that scrolls has no minimap and no edge chips, but all its e
   await showBundled(view, 'lease-pause');
   expect((await measure(view)).downPx).toBeGreaterThan(0);
   expect(await view.page.locator(':is(.minimap, .edge-chip):visible').count()).toBe(0);
-  await view.show('Everything');
+  await view.show('All events');
   await view.page.locator('.minimap').waitFor();
 });
 

@@ -55,7 +55,7 @@ test('Next tells the incident from its start, and another finding has another pi
   await view.screenshot('incident-second-finding');
 });
 
-test('one click opens a fold, Everything has all calls, and the switch shows the timeline', async () => {
+test('one click opens a fold, All events has all calls, and the switch shows the timeline', async () => {
   await open('brokers/rabbitmq');
   const folds = view.page.locator('fl-sequence-view [data-fold]:not([data-fold=all])');
   const id = await folds.first().getAttribute('data-fold');
@@ -66,10 +66,10 @@ test('one click opens a fold, Everything has all calls, and the switch shows the
   await view.page.getByRole('button', { name: 'Fold (F)' }).click();
   await expect.poll(picture).toBe(closed);
   await view.page.getByRole('button', { name: /^View:/ }).click();
-  await view.page.getByRole('button', { name: 'Everything', exact: true }).click();
+  await view.page.getByRole('button', { name: 'All events', exact: true }).click();
   await expect.poll(() => view.page.locator('[data-fold]').count()).toBe(0);
   await view.screenshot('incident-everything');
-  await view.show('Story');
+  await view.show('Key events');
   await view.page.locator('.span-band').first().waitFor();
   await view.screenshot('incident-timeline');
 });

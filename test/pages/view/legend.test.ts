@@ -50,7 +50,7 @@ test('shows the signs of this view in the legend, and restores the focus on clos
 
 test('the legend of a story fits a laptop without scrolling', async () => {
   const view = await stage.open({ scene: 'reply-lost', query: '&story', width: 924, height: 595 });
-  await view.show('Story');
+  await view.show('Key events');
   await view.page.evaluate(() => window.fakeHost.send({ type: 'command', command: 'legend' }));
   await expect.poll(() => signsOf(view)).toEqual(['message', 'lost message', 'waiting', 'result', 'highlight']);
   expect(await view.page.locator('.legend kbd:visible').count()).toBe(6);

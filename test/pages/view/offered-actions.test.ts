@@ -48,7 +48,7 @@ const KINDS: { readonly [kind: string]: () => Promise<void> } = {
   comparison: showComparison,
   async 'merged comparison'() {
     await showComparison();
-    await view.show('Everything');
+    await view.show('All events');
   },
   'span trace': () => showRecording('spans', gunzipSync(fixture('recorded/checkout-timeout.otlp.jsonl.gz'))),
   log: () => showRecording('logs', readFileSync(join(root, 'media/traces/clusters/redis-split-brain.log'))),
@@ -180,7 +180,7 @@ async function cycleClocks(): Promise<void> {
 async function restoreComparison(kind: string): Promise<void> {
   if (!kind.endsWith('comparison')) return;
   const isPaired = await view.page.locator('.story-pair').isVisible();
-  if (isPaired !== (kind === 'comparison')) await view.show(isPaired ? 'Everything' : 'Story');
+  if (isPaired !== (kind === 'comparison')) await view.show(isPaired ? 'All events' : 'Key events');
 }
 
 /** Waits until the host has responded and each sequence diagram is drawn. */

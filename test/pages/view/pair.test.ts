@@ -205,7 +205,7 @@ test('Y and a search show the merged picture at the same event, and Share gets b
   await expect.poll(times).toEqual(['35 ms', '35 ms']);
   await view.command('find');
   await page.locator('.picture .origin-row').first().waitFor({ state: 'attached' });
-  await view.show('Story');
+  await view.show('Key events');
   await expect.poll(times).toEqual(['35 ms', '35 ms']);
 
   await view.command('exportPicture');
@@ -277,7 +277,7 @@ test('runs of different protocols have no matched steps, and equal runs have no 
   expect(await times()).toEqual(['140 ms', '17.11 s']);
   const fenced = bundledSide('lease-pause-fenced');
   await showPair(view, fenced, { ...fenced, changes: ['no change'] });
-  expect(await texts('.pair-remark')).toEqual(['The stories are the same']);
+  expect(await texts('.pair-remark')).toEqual(['The key events are the same']);
   expect(await view.errors()).toEqual([]);
 });
 

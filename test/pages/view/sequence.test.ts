@@ -31,7 +31,7 @@ test('selects a line by a click, and steps without rendering again', async () =>
   expect(JSON.parse(context!)).toMatchObject({ event, faultlineMessage: true });
   expect(await page.locator('[data-kept]').count()).toBe(1);
   expect(await page.locator('#view-sequence .sentence-bar').isVisible()).toBe(true);
-  await view.show('Story');
+  await view.show('Key events');
   await page.locator('#view-diagram .sentence-bar').waitFor();
   expect(await view.errors()).toEqual([]);
 });

@@ -27,7 +27,7 @@ const current = async (): Promise<string> =>
 test('works with the keyboard alone, and Enter and I turn a subtree into a sequence diagram', async () => {
   view = await open(gunzipSync(fixture('recorded/hotrod.jaeger.json.gz')).toString());
   expect(await rowCount()).toBe(0);
-  await view.page.getByRole('button', { name: 'View: Story' }).press('Enter');
+  await view.page.getByRole('button', { name: 'View: Key events' }).press('Enter');
   await view.page.getByRole('button', { name: 'Tree' }).press('Enter');
   await expect.poll(current).toMatch(/^12 × redis/);
   await view.page.getByRole('tree').focus();

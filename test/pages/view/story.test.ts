@@ -91,9 +91,9 @@ test('toggles between story and all events with Y', async () => {
   await expect.poll(currentRow).toBe('Step 8 of 31');
   await press('y');
   await expect.poll(currentRow).toBe('Step 2 of 8');
-  await view.show('Everything');
+  await view.show('All events');
   await expect.poll(currentRow).toBe('Step 8 of 31');
-  await page.getByRole('button', { name: 'View: Everything' }).click();
+  await page.getByRole('button', { name: 'View: All events' }).click();
   expect(await view.axe()).toEqual([]);
 });
 

@@ -148,7 +148,7 @@ test('zooms, follows the step, restores the view after a reload, and fits again'
 
 test('gives way to the event diagram for causality and for other axes, and keeps the focus', async () => {
   view = await open('checkout-timeout.otlp.jsonl');
-  await view.show('Story');
+  await view.show('Key events');
   await view.page.locator('.view').focus();
   for (const key of ['w', 'x', 's', 'r']) {
     await press(key);

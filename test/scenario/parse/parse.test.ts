@@ -492,7 +492,9 @@ describe('scenario header', () => {
     expect(
       problemsOf('faultline: 1\ntitle: x\nmodel: telephone\nparams: { what: 1 }\nfaults: [ { lose: { type: What } } ]'),
     ).toEqual([
-      expect.stringMatching(/^3:8: error: unknown protocol model "telephone"; valid: chat; .*“Draw a story”/),
+      expect.stringMatching(
+        /^3:8: error: unknown protocol model "telephone"; valid: chat; .*“Write a sequence diagram”/,
+      ),
     ]);
   });
 

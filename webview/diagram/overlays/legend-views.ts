@@ -102,7 +102,7 @@ export const LEGEND_VIEWS: readonly LegendView[] = [
   },
   {
     name: 'parting',
-    description: 'A dashed line across the lanes: here the two runs start to differ.',
+    description: 'A dashed line across the lifelines: here the two runs start to differ.',
     shapes: [
       { className: 'origin-parting', d: 'M-28 -11H28', x: 0, y: 0 },
       { className: 'origin-first', d: 'M-6 -8h12v16h-12z', x: 0, y: 0 },
@@ -112,7 +112,7 @@ export const LEGEND_VIEWS: readonly LegendView[] = [
   },
   {
     name: 'same-in-pair',
-    description: 'Gray in the second story: the same as in the first story.',
+    description: 'Gray in the second run: the same as in the first run.',
     shapes: [{ className: 'message muted', d: 'M-28 0H28', x: 0, y: 0 }],
     isInUse: ({ pairedSteps, view }) =>
       view.tab === 'diagram' && (pairedSteps?.stores[1].run?.muting?.events.size ?? 0) > 0,
@@ -221,7 +221,7 @@ export const LEGEND_VIEWS: readonly LegendView[] = [
   },
   {
     name: 'wait',
-    description: 'A long wait. The rows of a story are not to scale, so the break states its length.',
+    description: 'A long wait. The rows of the key events are not to scale, so the break states its length.',
     shapes: [
       { className: 'lane', d: 'M0 -12V-4M0 4V12', x: 0, y: 0 },
       { className: 'wait-edge', d: 'M-27 -4H27M-27 4H27', x: 0, y: 0 },
@@ -230,7 +230,7 @@ export const LEGEND_VIEWS: readonly LegendView[] = [
   },
   {
     name: 'zigzag',
-    description: 'A message from or to a hidden lane, with the name of the node.',
+    description: 'A message from or to a hidden lifeline, with the name of the node.',
     shapes: [{ className: 'message delivered', d: 'M0 0L5 1L10 -4L15 7L20 -2L25 5L50 10', x: -26, y: -5 }],
     isInUse: ({ view }) => view.hiddenLanes.length > 0,
   },

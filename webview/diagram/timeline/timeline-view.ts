@@ -152,7 +152,7 @@ export function createTimelineView({
     revealCurrentRow(timeline);
   }
 
-  /** A banner or the side area must not push the current row out of the window, and neither must *Everything*. */
+  /** A banner or the side area must not push the current row out of the window, and neither must *All events*. */
   function losesCurrentRow(timeline: Timeline): boolean {
     if (frame === undefined || (frame.timeline === timeline && camera.heightPx >= frame.heightPx)) return false;
     return frame.rows.includes(currentRow(frame.timeline));

@@ -90,7 +90,7 @@ export class ClockFacts extends LitElement {
       ${
         readings.unavailableReason === undefined
           ? html`<dl>
-            ${[...CLOCKS, ['skew', 'Two lanes'] as const].map(([key, name]) => (readings[key] === undefined ? nothing : html`<div><dt>${name}</dt><dd><bdi>${readings[key]}</bdi></dd></div>`))}
+            ${[...CLOCKS, ['skew', 'Two nodes'] as const].map(([key, name]) => (readings[key] === undefined ? nothing : html`<div><dt>${name}</dt><dd><bdi>${readings[key]}</bdi></dd></div>`))}
           </dl>`
           : html`<p class="quiet">${readings.unavailableReason}</p>`
       }`;
@@ -108,7 +108,7 @@ export class ClockFacts extends LitElement {
         ${glyph('same')}<span class="words"><bdi>${truncatedLine(eventSentence(event), 160)}</bdi></span>
       </button>
       <p class="relation"><b>${RELATION_SYMBOLS[relation]}</b> ${describeRelation(relation, number)}</p>
-      ${needsEverything ? html`<p class="quiet">The story’s logical clocks count only its marks and arrows, which do not show this. Press Y to count every event.</p>` : nothing}
+      ${needsEverything ? html`<p class="quiet">These logical clocks count only the key events, which do not show this. Press Y to count every event.</p>` : nothing}
       ${
         rows.length === 0
           ? nothing

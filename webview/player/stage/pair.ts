@@ -39,7 +39,7 @@ export function pairTemplate(player: Player): TemplateResult {
     fixed.run.decisive === undefined ? html`<p class="p-sentence outcome">${remedy.outcome}</p>` : sentenceBar(fixed);
   const condition = remedy.condition === undefined ? nothing : html`<p class="p-condition">${remedy.condition}</p>`;
   return html`<main class="p-pair">
-    <div class="p-tabs" role="group" aria-label="Story">${tab(0)}${tab(1)}</div>
+    <div class="p-tabs" role="group" aria-label="Run">${tab(0)}${tab(1)}</div>
     ${story(0, page.title, sentenceBar(failure))}
     ${story(1, remedy.title, html`<div class="p-outcome">${outcome}${condition}</div>`)}
   </main>`;

@@ -51,7 +51,7 @@ export function viewChoice(store: Store, hasMainPanel: boolean): TemplateResult 
         if (option.isStory !== undefined) setShowStory(store, option.isStory);
       },
     });
-  const label = html`<span>View${current.name === 'Story' || current.name === 'Diagram' ? nothing : html`<span class="view-name">: ${current.name}</span>`}</span>`;
+  const label = html`<span>View${current.isStory === true || current.name === 'Diagram' ? nothing : html`<span class="view-name">: ${current.name}</span>`}</span>`;
   return html`${diagramSwitch(store, hasMainPanel)}<button class="view-choice" popovertarget=${MENU_ID}
       aria-label="View: ${current.name}">${label}${icon('chevron-down')}</button>
     <div id=${MENU_ID} class="menu" popover role="group" aria-label="Views" @beforetoggle=${placeMenu} @keydown=${moveInMenu}>
@@ -98,11 +98,13 @@ function optionsOf(store: Store): ViewOption[] {
   const { hasStory } = storyState(store);
   // The count is hidden in a perspective, because it would reveal how many events are still to come.
   const title =
-    run === undefined || run.seenBy !== undefined ? 'All events' : `All ${grouped(run.columns.length)} events`;
+    run === undefined || run.seenBy !== undefined
+      ? 'Every event of the run'
+      : `All ${grouped(run.columns.length)} events`;
   const diagrams: ViewOption[] = hasStory
     ? [
-        { name: 'Story', tab: 'diagram', isStory: true, title: 'The steps that explain what happened' },
-        { name: 'Everything', tab: 'diagram', isStory: false, title },
+        { name: 'Key events', tab: 'diagram', isStory: true, title: 'The steps that explain what happened' },
+        { name: 'All events', tab: 'diagram', isStory: false, title },
       ]
     : [{ name: 'Diagram', tab: 'diagram' }];
   return [...(allowsTimeline(store) ? [TREE] : []), ...diagrams, { name: 'Event list', tab: 'events' }];
@@ -124,10 +126,10 @@ export function toggleStory(store: Store): void {
   if (!hasStory)
     return store.refuse(
       store.run?.complete === false
-        ? 'The story is available when the run is finished'
+        ? 'The key events are available when the run is finished'
         : store.run?.info.comparison === undefined
-          ? 'The story of this run already has all events'
-          : 'Only two short scenario runs can be compared as stories',
+          ? 'All events of this run are already shown'
+          : 'Only two short scenario runs can be compared by their key events',
     );
   setShowStory(store, !showsStory);
 }
@@ -136,5 +138,5 @@ function setShowStory(store: Store, story: boolean): void {
   // A search, the cones and a perspective need the merged picture of a comparison.
   if (story && store.run?.info.comparison !== undefined) store.setView(WITHOUT_MERGED_TOOLS);
   store.setView({ show: story ? 'story' : 'everything' });
-  store.announce(story ? 'The story is shown' : 'All events are shown');
+  store.announce(story ? 'The key events are shown' : 'All events are shown');
 }

@@ -216,7 +216,7 @@ export const model: Model = {
       },
     },
     visit: {
-      summary: 'Request a page. This is background traffic: the story shows only the requests that fail.',
+      summary: 'Request a page. This is background traffic: the key events include only the requests that fail.',
       role: 'client',
       args: { user: textArg('anna', 'The user who requests the page.') },
     },
