@@ -101,8 +101,8 @@ test('finds the scenarios that a page links to', () => {
 });
 
 test('resolves a link to the manual', () =>
-  expect(resolveLink('../../docs/protocols.md#checked-on-real-systems', 'glossary')).toEqual({
+  expect(resolveLink('../../docs/performance.md#checked-on-real-systems', 'glossary')).toEqual({
     kind: 'manual',
-    path: 'docs/protocols.md',
+    path: 'docs/performance.md',
     anchor: 'checked-on-real-systems',
   }));

@@ -53,7 +53,7 @@ export function summaryLines(lessons: readonly Experiment[]): string {
 
 export const TABLE_HEAD = '| system | scenarios with the same outcome |\n| --- | --- |\n';
 
-/** Returns the table of docs/protocols.md, with one row per system and condition. */
+/** Returns the table of docs/performance.md, with one row per system and condition. */
 export function docsTable(lessons: readonly Experiment[]): string {
   const rows = SYSTEMS.toSorted((one, other) => one.name.localeCompare(other.name, 'en')).flatMap((system) => {
     const ofSystem = lessons.filter((each) => each.system === system);

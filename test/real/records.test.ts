@@ -45,7 +45,7 @@ test('a lesson whose server is missing is not run, and names the package', async
 test('the summaries and the docs name the lessons that agree with their records', () => {
   const lessons = checkedLessons();
   expectGenerated('src/scenario/checked-lessons.json', () => summaryLines(lessons));
-  expectGenerated('docs/protocols.md', (text) => {
+  expectGenerated('docs/performance.md', (text) => {
     const start = text.indexOf(TABLE_HEAD);
     return text.slice(0, start) + docsTable(lessons) + text.slice(text.indexOf('\n\n', start) + 1);
   });

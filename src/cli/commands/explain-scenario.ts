@@ -137,7 +137,7 @@ async function explainRun(run: Explained, hasCodeError: boolean, onDiagnosis: On
       if (others.length > 0) yield '';
       if (bookFigure !== undefined) yield* [bookFigure, ''];
       if (sameOutcome !== undefined)
-        yield* [sameOutcome, 'See `faultline docs protocols#checked-on-real-systems`.', ''];
+        yield* [sameOutcome, 'See `faultline docs performance#checked-on-real-systems`.', ''];
       yield steps.count === 0 ? 'Nothing happens in this run.' : 'Steps';
       for (let step = 1; step <= steps.count; step++) yield stepLine(run, step);
     },

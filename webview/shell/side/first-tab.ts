@@ -49,7 +49,7 @@ export interface FirstTab {
 type Template = TemplateResult | typeof nothing;
 
 /** A link is relative to a page of the notes. */
-const CHECKED_LESSONS_LINK = { href: '../../docs/protocols.md#checked-on-real-systems', base: 'glossary' };
+const CHECKED_LESSONS_LINK = { href: '../../docs/performance.md#checked-on-real-systems', base: 'glossary' };
 
 export function createFirstTab(
   { scope, store, transport, glossary, sideTabs }: Services,
