@@ -55,7 +55,7 @@ test.each([
   ['terms', '## Terms'],
   ['traces.md', '## Open a recording'],
   ['search#limit-the-faults', '### Limit the faults'],
-  ['traces#draw-a-story', '## Draw a story'],
+  ['traces#convert-a-recording', '### Convert a recording'],
   ['reference#exit-statuses', '### Exit statuses'],
 ])('`docs %s` prints its section, whichever page has it', async (topic, heading) => {
   const { status, out } = await faultline('docs', topic);
