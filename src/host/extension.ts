@@ -7,7 +7,7 @@ import { registerCurrentTool } from './assistants/current-tool';
 import type { FileSystem } from '../base/files/staged-file';
 import type { Thread } from '../explore/threads';
 import type { NodeFiles } from '../notes/user/node-disk';
-import type { GitSystem } from '../player/publish/git';
+import type { GitSystem } from '../workspace/git/git';
 import type { ReceiverModule } from '../receiver/receiving';
 import { activate as start } from './activate';
 import { setGitCeilings } from './documents/repository';

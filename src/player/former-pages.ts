@@ -1,7 +1,7 @@
 /** The pages that an earlier release had on a chapter's path. Published links to them and to their steps still work. */
 import { SUCCESSORS, currentIdOf } from '../notes/course/successors';
 import type { FormerPage, Page } from './deck';
-import type { Environment } from './environment';
+import type { Environment } from '../workspace/environment';
 import { createPageList } from './page-list';
 import publishedPages from './published-pages.json';
 

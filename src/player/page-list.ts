@@ -7,10 +7,10 @@ import { originalsOf } from '../notes/course/namesake';
 import { puzzleOfScenario } from '../puzzles/catalogue';
 import type { Quotation, Quoted } from '../sharing/quotations';
 import type { Article, Html, Page } from './deck';
-import { OmittedFileError, PageError } from './run/embed-run';
-import type { Environment, LoadedRun } from './environment';
+import { OmittedFileError, PageError } from '../workspace/page-error';
+import type { Environment, LoadedRun } from '../workspace/environment';
 import { paragraphHtml } from './html/html';
-import type { DocumentReview } from './review/review';
+import type { DocumentReview } from '../workspace/review/review';
 import { createDeckResults } from './results/lesson-results';
 import type { DeckResults } from './results/lesson-results';
 import { runWarningsOf } from './run/scenario-experiments';
@@ -18,8 +18,8 @@ import { remedyOf } from './run/remedy';
 import { predictionQuestions, runPage } from './run/run-page';
 import type { RunPage, RunPageOptions } from './run/run-page';
 import { executionsToShow, firstExecution, pageExecutionOf } from './run/executions';
-import { notesOnShownLanes } from './run/hidden-lanes';
-import { shownWhatIfAbout } from './workspace/original-name';
+import { notesOnShownLanes } from '../sharing/hidden-lanes';
+import { shownWhatIfAbout } from '../workspace/runs/original-name';
 import { diagramOriginOf } from '../trace/authored-diagram';
 
 /** A prediction of a Markdown file. */

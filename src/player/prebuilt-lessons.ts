@@ -5,14 +5,14 @@ import type { Gallery, GalleryScenario } from '../notes/course/gallery';
 import { pinNotes } from '../notes/user/pins';
 import { openDraft } from '../scenario/edit/draft';
 import { runUnjudged } from '../scenario/run/run';
-import type { Environment, LoadedRun } from './environment';
+import type { Environment, LoadedRun } from '../workspace/environment';
 import { handoutOf } from './html/handout';
 import { bundledLessons } from './illustration/added-diagrams';
 import { createPageList } from './page-list';
 import publishedPages from './published-pages.json';
 import type { LessonResults } from './results/lesson-results';
 import { baseName } from '../base/files/relative-path';
-import { PageError } from './run/embed-run';
+import { PageError } from '../workspace/page-error';
 
 /** Returns the text of a file by its path from the root of the package, or undefined if it does not exist. */
 type ReadBundled = (path: string) => string | undefined;

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { Uri } from 'vscode';
 import type { Host } from '../../src/host/host';
 import { proposedAuthor, unsignedNoteWarning } from '../../src/host/notes/editing/unsigned-notes';
-import { nodeGit } from '../../src/player/publish/git';
+import { nodeGit } from '../../src/workspace/git/git';
 import { git } from '../git-club';
 
 let folder: string;

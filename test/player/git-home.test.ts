@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
-import { gitSettings, nodeGit } from '../../src/player/publish/git';
+import { gitSettings, nodeGit } from '../../src/workspace/git/git';
 
 const SHARE = { HOMEDRIVE: 'H:', HOMEPATH: '\\anna' };
 const gitWith = (env: Record<string, string | undefined>) =>

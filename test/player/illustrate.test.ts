@@ -6,7 +6,7 @@ import { SUMMARIES } from '../../src/notes/course/summaries';
 import { summaryMarkdown } from '../../src/notes/course/summary-markdown';
 import { addedDiagrams } from '../../src/player/illustration/added-diagrams';
 import { buildDeck } from '../../src/player/build-deck';
-import { MAX_FILES } from '../../src/player/workspace/deck-files';
+import { MAX_FILES } from '../../src/workspace/runs/deck-files';
 import { bundledGallery } from '../bundled';
 import { LINE_ENDINGS } from '../notes/matching/line-endings';
 import { memoryEnvironment } from './environment';

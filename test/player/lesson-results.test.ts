@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { runToEnd } from '../../src/base/job';
 import { buildDeck } from '../../src/player/build-deck';
-import type { Environment } from '../../src/player/environment';
+import type { Environment } from '../../src/workspace/environment';
 import { handoutOf } from '../../src/player/html/handout';
 import { computeLessonResults, prebuiltLessons } from '../../src/player/prebuilt-lessons';
 import type { LessonResults } from '../../src/player/results/lesson-results';

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { withSlashes } from '../../src/cli/files/paths';
 import { publishHost } from '../../src/cli/export/publish-host';
 import { nodeDisk } from '../../src/notes/user/node-disk';
-import { createPublishRule } from '../../src/player/publish/publish-rule';
+import { createPublishRule } from '../../src/workspace/publish/publish-rule';
 
 const FOLDERS = ['', 'a/', 'b/', 'a/b/', 'a/b/a/'];
 const PATHS = FOLDERS.flatMap((folder) => ['x.md', 'y z.md', 'я.log'].map((name) => folder + name));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ruleFor } from '../../src/notes/user/event-rule';
 import { addReaderNote } from '../../src/notes/user/edit-notes-file';
 import { parseNotesFile } from '../../src/notes/user/notes-file';
-import { pinReaderNotes, stepCaptions } from '../../src/player/workspace/reader-notes';
+import { pinReaderNotes, stepCaptions } from '../../src/workspace/runs/reader-notes';
 import { eventCaption } from '../../src/trace/labels/caption';
 import { storyEvents } from '../../src/trace/story/story';
 import { stepsOf } from '../../src/why/steps';

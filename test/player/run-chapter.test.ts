@@ -1,7 +1,7 @@
 // @module-tag slow
 import { expect, test } from 'vitest';
-import { chapterOfRun } from '../../src/player/workspace/run-chapter';
-import type { WorkspaceRuns } from '../../src/player/workspace/run-chapter';
+import { chapterOfRun } from '../../src/workspace/runs/run-chapter';
+import type { WorkspaceRuns } from '../../src/workspace/runs/run-chapter';
 import { bundledGallery } from '../bundled';
 
 const BUNDLED = 'faultline:/scenarios/ch5/own-write-vanishes.scenario.yaml';

@@ -5,7 +5,7 @@ import { runToEnd } from '../../src/base/job';
 import { readAll } from '../../src/formats/format';
 import { detectReader } from '../../src/host/recording/trace-run';
 import { parseNotesFile } from '../../src/notes/user/notes-file';
-import { pinReaderNotes } from '../../src/player/workspace/reader-notes';
+import { pinReaderNotes } from '../../src/workspace/runs/reader-notes';
 import { buildDeck } from '../../src/player/build-deck';
 import { handoutOf } from '../../src/player/html/handout';
 import { togetherReference, traceReference } from '../../src/trace/file-parts';

@@ -22,8 +22,8 @@ test('a module’s own tests run even if all of them are slow', () => {
 });
 
 test.each([
-  ['player/publish/publish-rule.ts', 'test/player/publish-rule.test.ts'],
-  ['player/publish/ignore-rules.ts', 'test/player/publish-rule.test.ts'],
+  ['workspace/publish/publish-rule.ts', 'test/player/publish-rule.test.ts'],
+  ['workspace/git/ignore-rules.ts', 'test/player/publish-rule.test.ts'],
   ['host/documents/encoding-guard.ts', 'test/host/legacy-files.test.ts'],
 ])('%s protects users’ files, so it has a fast test', (path, testPath) => {
   expect(affectedTests([source(path)]).fast).toContain(testPath);

@@ -6,7 +6,7 @@ import { writeSvg } from '../../formats/svg/write';
 import { plainNotes } from '../../notes/markdown/note-blocks';
 import type { ReaderNote } from '../../notes/user/notes-file';
 import { pinNote, pinNotes } from '../../notes/user/pins';
-import { pinReaderNotes } from '../../player/workspace/reader-notes';
+import { pinReaderNotes } from '../../workspace/runs/reader-notes';
 import { spreadsOf } from '../../scenario/run/spread';
 import type { Trace } from '../../trace/trace';
 import { workspaceNotes } from '../files/notes-files';

@@ -3,8 +3,8 @@ import { execFile } from 'node:child_process';
 import { homedir } from 'node:os';
 import { relative } from 'node:path';
 import type { Disk } from '../../notes/user/notes-search';
-import { nodeGit } from '../../player/publish/git';
-import type { PublishHost } from '../../player/publish/ignore-rules';
+import { nodeGit } from '../../workspace/git/git';
+import type { PublishHost } from '../../workspace/git/ignore-rules';
 import { withSlashes } from '../files/paths';
 
 export function publishHost(disk: Disk): PublishHost {

@@ -1,9 +1,9 @@
 /** The private files and Git's ignore rules in the editor. */
 import { Uri, workspace } from 'vscode';
-import { nodeGit } from '../../player/publish/git';
-import type { PublishHost } from '../../player/publish/ignore-rules';
-import { createPublishRule } from '../../player/publish/publish-rule';
-import type { PublishRule } from '../../player/publish/publish-rule';
+import { nodeGit } from '../../workspace/git/git';
+import type { PublishHost } from '../../workspace/git/ignore-rules';
+import { createPublishRule } from '../../workspace/publish/publish-rule';
+import type { PublishRule } from '../../workspace/publish/publish-rule';
 import type { Host } from '../host';
 import { addressOfUri, uriAt } from './notes-index';
 import { workspaceDisk } from './workspace-disk';

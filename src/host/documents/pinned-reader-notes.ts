@@ -1,6 +1,6 @@
 /** Pins the notes of a run's notes files to the events of its trace. */
 import type { Uri } from 'vscode';
-import { pinReaderNotes } from '../../player/workspace/reader-notes';
+import { pinReaderNotes } from '../../workspace/runs/reader-notes';
 import type { PinnedNote } from '../../rpc/messages';
 import type { Trace } from '../../trace/trace';
 import { notesFilesOf } from './notes-files';

@@ -1,7 +1,7 @@
-/** The chapters of the workspace's runs, by the rule of player/workspace/run-chapter.ts. */
+/** The chapters of the workspace's runs, by the rule of workspace/runs/run-chapter.ts. */
 import { workspace } from 'vscode';
 import type { Gallery } from '../../notes/course/gallery';
-import { chapterOfRun } from '../../player/workspace/run-chapter';
+import { chapterOfRun } from '../../workspace/runs/run-chapter';
 import { nameOf } from '../files';
 import { uriAt } from './notes-index';
 import type { WorkspaceVariants } from './variants';

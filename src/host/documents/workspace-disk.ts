@@ -4,7 +4,7 @@ import { nodeDisk } from '../../notes/user/node-disk';
 import type { NodeFiles } from '../../notes/user/node-disk';
 import type { Disk } from '../../notes/user/notes-search';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
-import type { GitSystem } from '../../player/publish/git';
+import type { GitSystem } from '../../workspace/git/git';
 import { bundledUri, isBundled } from '../bundled-files';
 import { mapConcurrently, readDirectory } from '../files';
 import { segmentsOf } from '../uris';

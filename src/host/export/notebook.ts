@@ -9,7 +9,7 @@ import { withoutCopies } from '../../notes/user/identical-notes';
 import { isNotesFile } from '../../notes/user/notes-name';
 import { runName } from '../../notes/user/run-name';
 import { chapterOnPath, inBookOrder } from '../../notes/course/paths';
-import type { Publication } from '../../player/publish/publication';
+import type { Publication } from '../../workspace/publish/publication';
 import { PUZZLES } from '../../puzzles/catalogue';
 import { parseScenario } from '../../scenario/parse/parse';
 import { setupHash } from '../../scenario/same-outcome';

@@ -8,7 +8,7 @@ import { buildDeck } from '../../player/build-deck';
 import type { BuiltDeck, DeckInput } from '../../player/build-deck';
 import { playerHtml } from '../../player/html/document';
 import type { PlayerTarget } from '../../player/html/document';
-import type { Publication } from '../../player/publish/publication';
+import type { Publication } from '../../workspace/publish/publication';
 import { activeFile } from '../active-file';
 import { isScenario } from '../compare/compare-sides';
 import { LIVE_SCHEME } from '../documents/live-scheme';

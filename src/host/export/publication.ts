@@ -1,8 +1,8 @@
 /** The publish rule in the editor. */
 import { Uri, window, workspace } from 'vscode';
-import { createPublication, withPrivateMarks } from '../../player/publish/publication';
-import type { Publication } from '../../player/publish/publication';
-import { pinReaderNotes } from '../../player/workspace/reader-notes';
+import { createPublication, withPrivateMarks } from '../../workspace/publish/publication';
+import type { Publication } from '../../workspace/publish/publication';
+import { pinReaderNotes } from '../../workspace/runs/reader-notes';
 import type { ReaderNote } from '../../notes/user/notes-file';
 import { sharedNotes } from '../../notes/user/shared-notes';
 import type { PinnedNote } from '../../rpc/messages';

@@ -2,7 +2,7 @@
 import type { Uri } from 'vscode';
 import { countText } from '../../base/wording/count';
 import { oneLine } from '../../base/wording/text';
-import type { AnnotatedDiagram } from '../../player/environment';
+import type { AnnotatedDiagram } from '../../workspace/environment';
 import type { Quotation, Quoted } from '../../sharing/quotations';
 import { requestText } from '../../trace/span-report/together';
 import { isBundled } from '../bundled-files';

@@ -4,8 +4,8 @@ import { htmlText } from '../../notes/markdown/html-text';
 import { decodePath } from '../../notes/user/picture-path';
 import type { Block, Inline } from '../../rpc/messages';
 import type { Html } from '../deck';
-import { leavesOf, sharedDepth } from '../markdown/leaves';
-import type { Container, Leaf } from '../markdown/leaves';
+import { leavesOf, sharedDepth } from '../../notes/markdown/leaves';
+import type { Container, Leaf } from '../../notes/markdown/leaves';
 import type { Pictures } from '../markdown/pictures';
 
 /** What the images and the links of a document refer to. Without it, they are text. */

@@ -3,7 +3,7 @@ import { strToU8 } from 'fflate';
 import { DARK, LIGHT, RULES } from '../../diagram/style';
 import { htmlText } from '../../notes/markdown/html-text';
 import type { Deck } from '../deck';
-import type { Environment } from '../environment';
+import type { Environment } from '../../workspace/environment';
 import { NO_CACHE } from '../results/result-cache';
 import type { ResultCache } from '../results/result-cache';
 import { handoutParts } from './handout';

@@ -9,7 +9,7 @@ import type { StudyPassage } from '../../notes/matching/study-passages';
 import { parseBlock } from '../../notes/user/block';
 import { PUZZLES } from '../../puzzles/catalogue';
 import type { Html } from '../deck';
-import type { Environment } from '../environment';
+import type { Environment } from '../../workspace/environment';
 import { blocksHtml } from '../html/blocks-html';
 import { paragraphHtml } from '../html/html';
 import type { MarkdownSource } from '../markdown/markdown-source';

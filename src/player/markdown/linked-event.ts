@@ -5,8 +5,8 @@ import { diagramOriginOf, executionOfEvent, sameEventIn, wholeDiagramOf } from '
 import { executionInPart, partName, spanPartOf } from '../../trace/file-parts';
 import { executionWith } from '../../trace/match';
 import type { Trace } from '../../trace/trace';
-import type { LoadedRun } from '../environment';
-import { PageError } from '../run/embed-run';
+import type { LoadedRun } from '../../workspace/environment';
+import { PageError } from '../../workspace/page-error';
 import { inExecution, inSpanTrace } from '../run/executions';
 
 /** Throws a `PageError` if the run has no such event. */

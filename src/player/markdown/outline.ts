@@ -6,11 +6,11 @@ import type { Block, Inline } from '../../rpc/messages';
 import { sequenceDiagramOf } from './diagram-block';
 import type { DiagramBlock } from './diagram-block';
 import { embeddedLinkOf } from './embedded-link';
-import { leavesOf, partsOf } from './leaves';
-import type { Container, Leaf } from './leaves';
+import { leavesOf, partsOf } from '../../notes/markdown/leaves';
+import type { Container, Leaf } from '../../notes/markdown/leaves';
 import type { Pictures, ScenarioPicture } from './pictures';
-import { parsePrediction } from './written-questions';
-import type { WrittenPrediction } from './written-questions';
+import { parsePrediction } from '../../notes/markdown/written-questions';
+import type { WrittenPrediction } from '../../notes/markdown/written-questions';
 
 export interface Section {
   readonly title: string;

@@ -2,8 +2,8 @@
 import { inlineText } from '../../notes/markdown/inline';
 import { isInsertedQuote } from '../../notes/markdown/inserted-quotes';
 import { isReport } from '../../notes/remarks/recording-text';
-import { partsOf } from './leaves';
-import type { Leaf } from './leaves';
+import { partsOf } from '../../notes/markdown/leaves';
+import type { Leaf } from '../../notes/markdown/leaves';
 import type { RunReference } from './outline';
 import type { Pictures } from './pictures';
 

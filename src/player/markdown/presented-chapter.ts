@@ -1,7 +1,7 @@
 /** *Present* builds one chapter of the study notes at a time, and starts with the chapter that has the cursor. */
 import { chapterChoices, containsLine, notesChapters, partsOfChapter } from '../../notes/matching/notes-chapters';
 import type { Deck } from '../deck';
-import type { Environment } from '../environment';
+import type { Environment } from '../../workspace/environment';
 import { readVisibleText, tryReadMarkdown } from './markdown-source';
 
 /** Returns the chapter that contains a zero-based line. Returns undefined outside them, and in a file with one chapter. */

@@ -10,7 +10,7 @@ import type { Trace } from '../../trace/trace';
 import type { Note, Page } from '../deck';
 import { blocksHtml } from '../html/blocks-html';
 import type { Targets } from '../html/blocks-html';
-import type { Leaf } from './leaves';
+import type { Leaf } from '../../notes/markdown/leaves';
 import type { MarkdownSource } from './markdown-source';
 import type { RunReference } from './outline';
 

@@ -4,7 +4,7 @@ import { readPage } from '../../notes/markdown/pages';
 import type { Block } from '../../rpc/messages';
 import type { Page } from '../deck';
 import { blocksHtml } from '../html/blocks-html';
-import type { Leaf } from './leaves';
+import type { Leaf } from '../../notes/markdown/leaves';
 
 /** Returns the keys of the quotes that would repeat the page of a whole run. */
 export function quotesShownOn({ lesson, omissions }: Page): string[] {

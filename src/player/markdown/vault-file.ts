@@ -4,8 +4,8 @@ import { baseName } from '../../base/files/relative-path';
 import { addTo } from '../../base/structures/collections';
 import { closestSpelling, resolved } from '../../notes/user/notes-owner';
 import { folderOf } from '../../notes/user/run-name';
-import type { Environment } from '../environment';
-import { PageError } from '../run/embed-run';
+import type { Environment } from '../../workspace/environment';
+import { PageError } from '../../workspace/page-error';
 
 const VAULT_SETTINGS = '/.obsidian/';
 

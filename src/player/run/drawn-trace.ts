@@ -7,7 +7,7 @@ import { hasPayloads, isRecording } from '../../trace/origin';
 import { KIND, kindOf, traceOf } from '../../trace/trace';
 import type { EventDetail, EventDetails, PlainObject, Trace } from '../../trace/trace';
 import type { Run } from '../deck';
-import { isOnHiddenLane } from './hidden-lanes';
+import { isOnHiddenLane } from '../../sharing/hidden-lanes';
 
 type Fields = { readonly [field: string]: unknown };
 

@@ -8,7 +8,7 @@ import { find } from '../../trace/match';
 import { shownEventCaption } from '../../trace/story/shown-caption';
 import type { Trace } from '../../trace/trace';
 import type { Page } from '../deck';
-import type { LoadedRun } from '../environment';
+import type { LoadedRun } from '../../workspace/environment';
 import {
   filePartOf,
   relationTo,
@@ -22,7 +22,7 @@ import {
 import { explainedOf } from '../../trace/span-report/explained';
 import { pinReaderNote } from '../../notes/user/pins';
 import { headingWithPart } from '../../notes/user/part-heading';
-import { pinReaderNotes } from '../workspace/reader-notes';
+import { pinReaderNotes } from '../../workspace/runs/reader-notes';
 import { splitSpans } from '../../notes/user/span-heading';
 
 /** The limits of one diagram's pages. */

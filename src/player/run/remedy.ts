@@ -11,8 +11,9 @@ import type { Remedy } from '../deck';
 import type { ResultCache } from '../results/result-cache';
 import { changedRemedy, cachedStepsOf } from './scenario-experiments';
 import type { WhyResult } from './scenario-experiments';
-import { PageError, embedRun } from './embed-run';
-import type { Environment } from '../environment';
+import { PageError } from '../../workspace/page-error';
+import { embedRun } from './embed-run';
+import type { Environment } from '../../workspace/environment';
 import { sharedSimulation } from '../../trace/shared-trace';
 
 /** Returns the changes that prevent the failure of a run. A run without a failure has none. */

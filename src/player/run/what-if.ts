@@ -23,7 +23,8 @@ import { runSections } from '../../why/run-sections';
 import { stepSummary } from '../../why/setup/step-summary';
 import { stepsOf } from '../../why/steps';
 import type { WhatIfRequest, WhatIfResponse } from '../deck';
-import { MAX_RUN_EVENTS, PageError, embedRun } from './embed-run';
+import { PageError } from '../../workspace/page-error';
+import { MAX_RUN_EVENTS, embedRun } from './embed-run';
 import { sharedSimulation } from '../../trace/shared-trace';
 
 const STEPS_PER_SLICE = 100;

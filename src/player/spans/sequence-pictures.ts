@@ -11,7 +11,7 @@ import { badgesOf, layOutSequencePage } from '../../formats/svg/sequence';
 import { storyEvents } from '../../trace/story/story';
 import type { Trace } from '../../trace/trace';
 import type { Note, TimelineStep } from '../deck';
-import { hiddenLaneIds } from '../run/hidden-lanes';
+import { hiddenLaneIds } from '../../sharing/hidden-lanes';
 import { currentStepSvg } from './span-pictures';
 import type { SpanPictures, Topic } from './span-pictures';
 

@@ -25,10 +25,10 @@ import { drawTimelineLayers, omissionsOf, staticWindow } from '../../formats/svg
 import type { Trace } from '../../trace/trace';
 import type { Note, Page, TimelineStep } from '../deck';
 import type { PictureKind } from '../../notes/user/inserted-picture';
-import type { LoadedRun } from '../environment';
+import type { LoadedRun } from '../../workspace/environment';
 import { paragraphHtml, reportHtml } from '../html/html';
 import { noteNumberHtml } from '../html/note-html';
-import { hiddenLaneIds, hiddenLanesOmission } from '../run/hidden-lanes';
+import { hiddenLaneIds, hiddenLanesOmission } from '../../sharing/hidden-lanes';
 import { currentStepSvg } from './span-pictures';
 import type { SpanPictures, Topic } from './span-pictures';
 import { sequencePictures } from './sequence-pictures';

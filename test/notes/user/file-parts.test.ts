@@ -9,7 +9,7 @@ import type { ReaderNote } from '../../../src/notes/user/notes-file';
 import { headingWithPart } from '../../../src/notes/user/part-heading';
 import { linkedEvent } from '../../../src/player/markdown/linked-event';
 import { executionsToShow } from '../../../src/player/run/executions';
-import { pinReaderNotes } from '../../../src/player/workspace/reader-notes';
+import { pinReaderNotes } from '../../../src/workspace/runs/reader-notes';
 import { filePartOf, withoutOtherParts } from '../../../src/trace/file-parts';
 import type { Trace } from '../../../src/trace/trace';
 import { section } from './several-diagrams';

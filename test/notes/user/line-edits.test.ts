@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { noteRuleFor } from '../../../src/notes/user/event-rule';
 import { formatLocationHeading } from '../../../src/notes/user/location-heading';
 import { parseNotesFile } from '../../../src/notes/user/notes-file';
-import { pinReaderNotes } from '../../../src/player/workspace/reader-notes';
+import { pinReaderNotes } from '../../../src/workspace/runs/reader-notes';
 import { find } from '../../../src/trace/match';
 import { createSeededRandom } from '../../models/run';
 import { seeds } from '../../sampling';

@@ -6,7 +6,7 @@ import { noteRuleFor } from '../../../src/notes/user/event-rule';
 import { locate, parseRunLocation } from '../../../src/notes/user/location';
 import { formatLocationHeading } from '../../../src/notes/user/location-heading';
 import { parseNotesFile } from '../../../src/notes/user/notes-file';
-import { pinReaderNotes } from '../../../src/player/workspace/reader-notes';
+import { pinReaderNotes } from '../../../src/workspace/runs/reader-notes';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { sharedCopy } from '../../../src/sharing/shared-copy';
 import { authoredLinesOf } from '../../../src/trace/authored';

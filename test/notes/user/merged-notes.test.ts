@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { noteRuleFor } from '../../../src/notes/user/event-rule';
 import { formatLocationHeading } from '../../../src/notes/user/location-heading';
 import { parseNotesFile } from '../../../src/notes/user/notes-file';
-import { pinReaderNotes } from '../../../src/player/workspace/reader-notes';
+import { pinReaderNotes } from '../../../src/workspace/runs/reader-notes';
 import { authoredLinesOf } from '../../../src/trace/authored';
 import { open } from '../../formats/drawn';
 

@@ -4,7 +4,7 @@ import { locationRemark } from '../../../src/base/wording/note-location';
 import { eventAt, isUnconfirmedAddress } from '../../../src/notes/remarks/event-address';
 import { parseNotesFile } from '../../../src/notes/user/notes-file';
 import { executionsToShow } from '../../../src/player/run/executions';
-import { pinReaderNotes } from '../../../src/player/workspace/reader-notes';
+import { pinReaderNotes } from '../../../src/workspace/runs/reader-notes';
 import type { PinnedNote } from '../../../src/rpc/messages';
 import { shownEventCaption } from '../../../src/trace/story/shown-caption';
 import { labelOf } from '../../../src/trace/trace';

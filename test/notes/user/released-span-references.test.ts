@@ -8,7 +8,7 @@ import { eventAt } from '../../../src/notes/remarks/event-address';
 import { locate, parseRunLocation } from '../../../src/notes/user/location';
 import { parseNotesFile } from '../../../src/notes/user/notes-file';
 import { inSpanTrace } from '../../../src/player/run/executions';
-import { pinReaderNotes } from '../../../src/player/workspace/reader-notes';
+import { pinReaderNotes } from '../../../src/workspace/runs/reader-notes';
 import { filePartOf } from '../../../src/trace/file-parts';
 import { spanAtEvent } from '../../../src/trace/span-report/event-span';
 import { explainedOf } from '../../../src/trace/span-report/explained';

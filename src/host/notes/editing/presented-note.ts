@@ -3,7 +3,7 @@ import { window } from 'vscode';
 import type { Uri } from 'vscode';
 import { addReaderNote } from '../../../notes/user/edit-notes-file';
 import { noteRuleFor } from '../../../notes/user/event-rule';
-import type { LoadedRun } from '../../../player/environment';
+import type { LoadedRun } from '../../../workspace/environment';
 import { fileTitleOf } from '../../../trace/file-parts';
 import { shownEventCaption } from '../../../trace/story/shown-caption';
 import { cleanAuthor, configuredAuthor, dateFor, rememberAuthor } from '../../documents/note-author';

@@ -96,7 +96,7 @@ export function createReaderNotes(onError: (error: unknown) => void): ReaderNote
       const equal = run.info.isWhatIf ? await findEqualVariants(run) : [];
       const files = await withPrivateMarks(await notesFilesOfAll(ownersOfNotes(uri, { equalVariants: equal }), mode));
       const warnings = await omissionWarningsOf(uri, files);
-      const { pinReaderNotes } = await import('../../../player/workspace/reader-notes');
+      const { pinReaderNotes } = await import('../../../workspace/runs/reader-notes');
       if (isDisposed || feed.run !== run) return;
       run.equalVariants = equal;
       for (const warning of warnings) if (!warned.includes(warning)) void window.showWarningMessage(warning);

@@ -8,8 +8,8 @@ import { isNewOrChanged, statusesAt } from '../../../notes/remarks/remark-status
 import type { PinnedNotes, RemarkStatus } from '../../../notes/remarks/remark-status';
 import { additionTo } from '../../../notes/user/picture-edit';
 import { scenarioTitle } from '../../../notes/user/scenario-title';
-import { reviewDocument } from '../../../player/review/review';
-import type { Difference } from '../../../player/review/review';
+import { reviewDocument } from '../../../workspace/review/review';
+import type { Difference } from '../../../workspace/review/review';
 import { addTo } from '../../../base/structures/collections';
 import { scenarioFileAt, workspaceVariants } from '../../documents/variants';
 import { playerEnvironment } from '../../export/player-environment';

@@ -2,8 +2,8 @@
 import type { TextDocument } from 'vscode';
 import { containsLine, notesChapters } from '../../../notes/matching/notes-chapters';
 import { rankPassages } from '../../../notes/matching/passage-ranking';
-import type { UnpicturedNote } from '../../../player/review/review';
-import { bundledKeyOf } from '../../../player/workspace/run-index';
+import type { UnpicturedNote } from '../../../workspace/review/review';
+import { bundledKeyOf } from '../../../workspace/runs/run-index';
 import { repairedDocument } from '../../documents/encoding-repair';
 import { uriAt } from '../../documents/notes-index';
 import type { Host } from '../../host';

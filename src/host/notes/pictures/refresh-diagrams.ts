@@ -13,7 +13,7 @@ import { damageWarnings, missingEventWarning } from '../../../notes/remarks/plac
 import { delimiterWarnings } from '../../../notes/remarks/remark';
 import type { RemarkStatus } from '../../../notes/remarks/remark-status';
 import { hasMergeConflict } from '../../../notes/user/inserted-picture';
-import type { Difference, UnpicturedNote } from '../../../player/review/review';
+import type { Difference, UnpicturedNote } from '../../../workspace/review/review';
 import { encodableMarkdown } from '../../documents/encoding-guard';
 import { readerNotesOf } from '../../documents/notes-files';
 import { hasStudyLanguage } from '../../documents/study-choices';

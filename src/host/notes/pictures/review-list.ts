@@ -2,7 +2,7 @@
 import { ThemeIcon, window, workspace } from 'vscode';
 import type { QuickInputButton, QuickPickItem, Uri } from 'vscode';
 import { UNSIGNED } from '../../../notes/remarks/inserted-remarks';
-import type { Difference, NoteDifference } from '../../../player/review/review';
+import type { Difference, NoteDifference } from '../../../workspace/review/review';
 import { quoted } from './remark-consent';
 
 export interface ReviewChoice {

@@ -1,7 +1,7 @@
 /** Lists the source files of the workspace. `findFiles` applies neither `search.exclude` nor `.gitignore`. */
 import { RelativePattern, workspace } from 'vscode';
 import type { CancellationToken, Uri, WorkspaceFolder } from 'vscode';
-import { createIgnoreRules } from '../../../player/publish/ignore-rules';
+import { createIgnoreRules } from '../../../workspace/git/ignore-rules';
 import { folderKeyOf, publishHost } from '../../documents/ignored-files';
 import { addressOfUri } from '../../documents/workspace-disk';
 import { findFiles, mapConcurrently } from '../../files';

@@ -1,9 +1,9 @@
 /** Words the reviews of a deck's documents. No sentence has the text of a note, because it can end up in a build log. */
-import { countText } from '../../base/wording/count';
-import { privateCopiesText } from '../../notes/remarks/private-copies';
-import type { Remark } from '../../notes/remarks/remark';
-import type { PageList } from '../page-list';
-import type { Difference, DocumentReview } from './review';
+import { countText } from '../base/wording/count';
+import { privateCopiesText } from '../notes/remarks/private-copies';
+import type { Remark } from '../notes/remarks/remark';
+import type { PageList } from './page-list';
+import type { Difference, DocumentReview } from '../workspace/review/review';
 
 export interface ReviewWarnings {
   /** The warnings about included text that its author may believe private or deleted. */

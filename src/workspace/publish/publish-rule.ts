@@ -5,8 +5,8 @@
  */
 import { memoize } from '../../base/structures/memoize';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
-import { createIgnoreRules } from './ignore-rules';
-import type { PublishHost } from './ignore-rules';
+import { createIgnoreRules } from '../git/ignore-rules';
+import type { PublishHost } from '../git/ignore-rules';
 
 /** The address of a folder ends with a slash. */
 export interface Selection {

@@ -2,7 +2,7 @@
 import { repairText } from '../../notes/encoding/repair';
 import { MAX_TEXT_BYTES, TEXT_FILE, isStudyText, looksLikeLog } from '../../notes/matching/plain-text';
 import { MARKDOWN_FILE } from '../../notes/user/notes-name';
-import { PageError } from '../run/embed-run';
+import { PageError } from '../page-error';
 import type { Environment } from '../environment';
 
 const UNSAVED_TAB = /^untitled:[^.]*$/;

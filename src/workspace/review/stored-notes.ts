@@ -15,7 +15,7 @@ import { mayName } from '../../notes/user/notes-owner';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
 import { splitPart } from '../../notes/user/part-heading';
 import type { Workspace } from '../environment';
-import { indexRuns } from '../workspace/run-index';
+import { indexRuns } from '../runs/run-index';
 
 export interface StoredNotes {
   /** The scenarios that have public notes, and that may be published. */

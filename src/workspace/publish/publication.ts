@@ -10,8 +10,8 @@ import { ExportRefusal } from '../../notes/markdown/export-refusal';
 import { checkMergeConflict } from '../../notes/markdown/merge-conflict';
 import { noteWarnings, textBeforeAmbiguity, withoutObsidianComments } from '../../notes/markdown/obsidian-comments';
 import { lineStarts, positionAt } from '../../scenario/parse/lines';
-import { omission } from '../workspace/deck-files';
-import type { PublishHost } from './ignore-rules';
+import { omission } from '../runs/deck-files';
+import type { PublishHost } from '../git/ignore-rules';
 import { createPublishRule } from './publish-rule';
 import type { PublishRule, Selection } from './publish-rule';
 

@@ -4,7 +4,7 @@ import { TEXT_FILE } from '../../notes/matching/plain-text';
 import { hasCopyName } from '../../notes/user/identical-notes';
 import { folderOf, runName } from '../../notes/user/run-name';
 import type { Environment, FolderFile } from '../environment';
-import { isMarkdown } from '../markdown/markdown-files';
+import { isMarkdown } from './markdown-files';
 
 export interface DeckFile extends FolderFile {
   /**

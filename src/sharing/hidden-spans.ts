@@ -2,10 +2,10 @@
  * Replaces the names that only hidden lanes have in the analysis of a span trace. The findings and the times stay,
  * because a report without them would claim a healthy request.
  */
-import type { Explained } from '../../trace/span-report/explained';
-import type { Explanation, SpanTable } from '../../trace/span-report/explanation';
-import { laneOperationText, reporterText, requestTargetText } from '../../trace/span-report/span-texts';
-import type { Together } from '../../trace/span-report/together';
+import type { Explained } from '../trace/span-report/explained';
+import type { Explanation, SpanTable } from '../trace/span-report/explanation';
+import { laneOperationText, reporterText, requestTargetText } from '../trace/span-report/span-texts';
+import type { Together } from '../trace/span-report/together';
 
 /** The placeholder of each name. */
 export type Placeholders = ReadonlyMap<string, string>;

@@ -4,7 +4,7 @@ import { findMovedRun, foundText, notFoundText } from '../../base/files/moved-fi
 import { baseName } from '../../base/files/relative-path';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
 import type { Environment } from '../environment';
-import { PageError } from '../run/embed-run';
+import { PageError } from '../page-error';
 
 /** Resolves to the address as it is written if there is no candidate, so that its reader reports the missing file. */
 export async function linkedRun(

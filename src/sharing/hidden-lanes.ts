@@ -2,17 +2,20 @@
  * Removes the lanes that the author has hidden in a recording from its pages and pictures. The findings, the times and the other ends
  * of messages refer to such a lane, so it keeps its index, gets a placeholder for its name, and is not drawn.
  */
-import { countText } from '../../base/wording/count';
-import type { PinnedNote } from '../../rpc/messages';
-import type { SharedTrace } from '../../trace/shared-trace';
-import { explainedOf } from '../../trace/span-report/explained';
-import { titleOf } from '../../trace/span-report/report';
-import type { EventDetail, Trace, TraceHeader } from '../../trace/trace';
-import type { LoadedRun } from '../environment';
+import { countText } from '../base/wording/count';
+import type { PinnedNote } from '../rpc/messages';
+import type { SharedTrace } from '../trace/shared-trace';
+import { explainedOf } from '../trace/span-report/explained';
+import { titleOf } from '../trace/span-report/report';
+import type { EventDetail, Trace, TraceHeader } from '../trace/trace';
 import { explainedWithout, holesWithout } from './hidden-spans';
 import type { Placeholders } from './hidden-spans';
 
-type Recording = Pick<LoadedRun, 'trace' | 'hiddenLanes'>;
+interface Recording {
+  readonly trace: Trace;
+  /** The names of the lanes that the author has hidden. */
+  readonly hiddenLanes?: readonly string[] | undefined;
+}
 
 /** The role of a hidden lane, and the start of its placeholder. */
 const HIDDEN = 'hidden lane';

@@ -8,8 +8,8 @@ import { MARKDOWN_FILE, isNotesFile } from '../../notes/user/notes-name';
 import { hasCopyName } from '../../notes/user/identical-notes';
 import { PICTURE_SUFFIX } from '../../notes/user/picture-path';
 import type { Environment, Workspace } from '../environment';
-import { PageError } from '../run/embed-run';
-import { linkedRun } from '../workspace/moved-link';
+import { PageError } from '../page-error';
+import { linkedRun } from '../runs/moved-link';
 
 export interface PicturedRun {
   readonly key: string;

@@ -1,15 +1,8 @@
 /** Reads the predictions of a Markdown document, and reports the questions that cannot be asked as written. */
-import { inlineText } from '../../notes/markdown/inline';
-import {
-  asSentenceStart,
-  choiceOf,
-  isLinkToRun,
-  leadOf,
-  revealsAnswer,
-  startsQuestion,
-} from '../../notes/markdown/question-marks';
-import { textOf } from '../../notes/markdown/questions';
-import { runOrDiagramLinkOf } from '../../notes/user/run-link';
+import { inlineText } from './inline';
+import { asSentenceStart, choiceOf, isLinkToRun, leadOf, revealsAnswer, startsQuestion } from './question-marks';
+import { textOf } from './questions';
+import { runOrDiagramLinkOf } from '../user/run-link';
 import type { Block, Inline, Question } from '../../rpc/messages';
 import { leavesOf } from './leaves';
 import type { Leaf } from './leaves';

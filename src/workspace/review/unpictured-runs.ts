@@ -6,7 +6,7 @@ import { pathFoldersOf } from '../../notes/matching/book-chapters';
 import { studyBlocks } from '../../notes/matching/study-blocks';
 import type { LinkedPicture } from '../../notes/remarks/inserted-remarks';
 import type { Place } from '../../notes/remarks/places';
-import { bundledKeyOf } from '../workspace/run-index';
+import { bundledKeyOf } from '../runs/run-index';
 import type { PicturedRun } from './pictured-runs';
 import type { StoredNotes } from './stored-notes';
 
