@@ -304,7 +304,10 @@ describe('run', () => {
       scenario('expect: [ { violated: charged-at-most-once }, { event: { kind: lose } } ]'),
     );
     const { status, out, err } = await faultline('run', name);
-    expect([status, err]).toEqual([1, expect.stringMatching(/^[^\n]+ note: To search for a run that fails[^\n]+\n$/)]);
+    expect([status, err]).toEqual([
+      1,
+      expect.stringMatching(/^[^\n]+ notice: To search for a run that fails[^\n]+\n$/),
+    ]);
     expect(out).toContain(
       '  FAIL  violated: charged-at-most-once: never violated\n  FAIL  event: { kind: lose }: no event matches\n',
     );
@@ -665,7 +668,7 @@ describe('check', () => {
     );
     expect(await faultline('check', mixed, '--model', 'lock')).toMatchObject({
       status: 0,
-      err: 'mixed.scenario.yaml: note: ignored operations that a lock does not have: create\n',
+      err: 'mixed.scenario.yaml: notice: ignored operations that a lock does not have: create\n',
     });
   });
 

@@ -113,7 +113,7 @@ it('does not attribute the traces of several files to the first file', async () 
     const span = { traceId: digit.repeat(32), id: digit.repeat(16), name: 'get', timestamp: 1e15, duration: 1000 };
     return file(`${digit}.json`, JSON.stringify([{ ...span, localEndpoint: { serviceName: 'shop' } }]));
   });
-  expect((await run(...names)).err).toContain('a.json and b.json: note: The files have 2 traces');
+  expect((await run(...names)).err).toContain('a.json and b.json: notice: The files have 2 traces');
   expect((await run(...names, '--span', 'abc')).err).toContain('in a.json and b.json');
 });
 

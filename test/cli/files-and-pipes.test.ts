@@ -120,7 +120,7 @@ describe('output', () => {
   it('says if Mermaid cannot hold the whole trace', async () => {
     const name = file('long.mmd', `sequenceDiagram\n${'a->>b: m\n'.repeat(5000)}`);
     const { err } = await faultline('convert', name, '--to', 'mermaid');
-    expect(err).toMatch(/^long\.mmd: note: Mermaid accepts .* only [\d,]+ of 5,?000 messages/);
+    expect(err).toMatch(/^long\.mmd: notice: Mermaid accepts .* only [\d,]+ of 5,?000 messages/);
   });
 
   it('locates an inherited expectation in the extended file in JUnit', async () => {

@@ -156,7 +156,7 @@ const CASES: readonly Case[] = [
     '50,000 characters of Mermaid',
     () => ['convert', mermaid(times(3500, (n) => `n1->>n2: message ${n}\n`)), '--to', 'mermaid'],
     0,
-    /note: /,
+    /notice: /,
   ],
   ['200 files in a player', () => ['export', folder('pages', 201, 'md', '# Page\n'), ...HTML], 2, /200/],
   ['100,000 events in a player', () => ['export', notes(100_001), ...HTML], 2, /at most 100,000/],

@@ -68,7 +68,7 @@ function mayWrite({ f, value = null, client }: HistoryOperation, wanted: Plain):
 }
 
 export function assumptionLines(assumptions: readonly string[]): readonly string[] {
-  return assumptions.map((text) => `  note: ${text}`);
+  return assumptions.map((text) => `  notice: ${text}`);
 }
 
 /** Reports the first read that has no result but an unknown field, which may contain the result. */

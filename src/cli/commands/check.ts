@@ -224,7 +224,7 @@ async function checkTrace(
         `no verdict on ${displayPath}: ${title} has ${Object.keys(operations).join(', ')}, but not ${others}`,
         matchingSpecifications(result.others).find((id) => id !== specification),
       );
-    printDiagnostic(io, `${displayPath}: note: ignored operations that ${title} does not have: ${others}`);
+    printDiagnostic(io, `${displayPath}: notice: ignored operations that ${title} does not have: ${others}`);
   }
   if (result.verdict === 'linearizable' && run.trace.holes.length > 0) return reportUnproven(io, run);
   const notes = [...assumptionsOf(run, history), ...initialValueHint(result, history, options.initial)];

@@ -93,7 +93,7 @@ async function explainTrace(
   await io.out(pagedLines(lines, args));
   if (isOneOfMany) {
     const subject = isJoinedInput(args.files) ? 'The files have' : 'The file has';
-    printDiagnostic(io, `${inputName}: note: ${subject} ${file.traces.length} traces; --trace selects another.`);
+    printDiagnostic(io, `${inputName}: notice: ${subject} ${file.traces.length} traces; --trace selects another.`);
   }
   return EXIT.ok;
 }

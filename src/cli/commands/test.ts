@@ -131,7 +131,7 @@ async function testFile(name: string, runs: number, args: Args, io: Io): Promise
     !args.has('explore') &&
     cases.every(({ outcome }) => outcome !== 'failed')
   )
-    io.err(`${displayPath}: note: This test does not search for faults; add --explore.\n`);
+    io.err(`${displayPath}: notice: This test does not search for faults; add --explore.\n`);
   const pathOf = (included: string): string => pathFromWorkingDirectory(source, included);
   return testedFile(displayPath, pathOf, text, scenario, cases, (performance.now() - startMs) / 1000);
 }

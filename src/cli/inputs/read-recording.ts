@@ -157,7 +157,7 @@ function withCountedWarnings(problems: readonly Problem[]): Problem[] {
 }
 
 export function reportNotes(io: Io, { displayPath, reader }: Recording, notes = reader.missing): void {
-  for (const note of notes) printDiagnostic(io, `${displayPath}: note: ${note}`);
+  for (const note of notes) printDiagnostic(io, `${displayPath}: notice: ${note}`);
 }
 
 export function notesWithoutHoles({ missing, trace: { holes } }: TraceReader): string[] {

@@ -45,5 +45,5 @@ export const SPAN_OPTIONS: readonly Option[] = [
     name: 'tree',
     summary: 'Print the spans as a tree that is unfolded at the first finding. --all unfolds every row.',
   },
-  { name: 'against', value: 'FILE', summary: 'Compare the time table with that of a trace in this file.' },
+  { name: 'against', value: 'FILE', summary: 'Compare the time breakdown with that of a trace in this file.' },
 ];

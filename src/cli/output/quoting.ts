@@ -13,7 +13,7 @@ export const QUOTE_OPTIONS = [
   },
   {
     name: 'quote-names',
-    summary: 'For a recording: include the whole names of its spans, paths, keys and lanes. They can contain tokens.',
+    summary: 'For a recording: include the whole names of its spans, paths, keys and nodes. They can contain tokens.',
   },
 ];
 export const QUOTE_USAGE = '[--quote] [--quote-names]';
@@ -38,6 +38,6 @@ export function reportOmittedTexts(io: Io, displayPath: string, args: Args, quot
   const remedy = `To include ${object}, add ${groups.map(({ option }) => option).join(' and ')}.`;
   printDiagnostic(
     io,
-    `${displayPath}: note: ${counts.join(' and ')}, because ${subject} can have private values. ${remedy}`,
+    `${displayPath}: notice: ${counts.join(' and ')}, because ${subject} can have private values. ${remedy}`,
   );
 }

@@ -27,6 +27,6 @@ export function writeOptionsOf(args: Args, io: Io, displayPath: string): WriteOp
   return {
     ...themeOf(args),
     view: parseDiagramView(args.value('view')),
-    onTruncated: (note) => printDiagnostic(io, `${displayPath}: note: ${note}`),
+    onTruncated: (note) => printDiagnostic(io, `${displayPath}: notice: ${note}`),
   };
 }
