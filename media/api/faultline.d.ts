@@ -39,7 +39,7 @@ export class Node {
   protected clock(which?: 'wall' | 'monotonic'): Promise<number>;
   /** Returns an integer from 0 to `below - 1`. The same seed gives the same numbers. */
   protected random(below: number): number;
-  /** Sets the node's current state, such as leader or follower. The diagram draws it as a block on the lane. */
+  /** Sets the node's current state, such as leader or follower. The diagram draws it as a block on the lifeline. */
   protected become(role: string): void;
 }
 

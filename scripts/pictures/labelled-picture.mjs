@@ -11,7 +11,7 @@ import { shrinkPng } from './small-png.mjs';
 const SCENARIO = 'lease-expires-fenced';
 const MARGIN_PX = 10;
 const LABELS = [
-  { side: 'left', at: '.head-icon', text: 'A node. Its lane runs down from here.' },
+  { side: 'left', at: '.head-icon', text: 'A node. Its lifeline runs down from here.' },
   { side: 'left', at: '=leader', text: 'A block is a period. This one is a role.' },
   { side: 'left', at: '=paused', text: 'The process is paused.' },
   { side: 'right', at: '=Granted token 2', text: 'A message. Its slope shows that it takes time.' },

@@ -193,7 +193,7 @@ async function showSummary(page, frame) {
 async function showLegend(page, frame) {
   const view = await openScenario(page, LOST_REPLY);
   await press(view, 'End', '?');
-  await view.getByText('All signs and keys').click();
+  await view.getByText('All symbols and keys').click();
   await frame(view, { subject: view.locator('.legend details .picture').first() });
 }
 

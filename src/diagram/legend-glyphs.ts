@@ -76,7 +76,7 @@ export const SIGNS: readonly StorySign[] = [
   {
     name: 'partition',
     classes: /^(?:wall|bracket)/,
-    description: 'a wall, or a bracket across lanes',
+    description: 'a partition line, or a bracket across lifelines',
     shapes: [shape('lane', 'M-22 -14V14M22 -14V14'), shape('wall', 'M0 -14V14')],
   },
   {

@@ -52,7 +52,7 @@ export function laneNamesOf(
     const isSplit = count > 1 && count <= MAX_INSTANCES;
     hasInstances ||= isSplit;
     if (count > MAX_INSTANCES) crowded.add(service);
-    if (count > MAX_INSTANCES && !byService) notes.push(`The ${count} instances of ${service} share one lane.`);
+    if (count > MAX_INSTANCES && !byService) notes.push(`The ${count} instances of ${service} share one lifeline.`);
     for (const [instance, group] of instances) {
       const name = isSplit && !byService ? instance : service;
       if (name !== service) instanceNames.add(name);

@@ -227,7 +227,9 @@ describe('votes', () => {
   ])('%s stays a plain note', (text, reason) => {
     const { trace, problems } = vote(text);
     expect(kindsOf(trace)).toEqual(['note']);
-    expect(problems.map(({ message }) => message)).toEqual(reason ? [`this note has no sign, because ${reason}`] : []);
+    expect(problems.map(({ message }) => message)).toEqual(
+      reason ? [`this note has no symbol, because ${reason}`] : [],
+    );
   });
 
   test('have ticks in the sequence diagram, and no circles for members that the story does not name', () => {

@@ -124,7 +124,7 @@ describe.each([
       await expect.poll(() => buttons.nth(index).getAttribute('aria-pressed')).toBe('true');
       await expect.poll(() => buttons.first().boundingBox()).toEqual(place);
       const spoken = () => page.locator('.unseen[aria-live], .p-announcement').first().textContent();
-      await expect.poll(spoken).toMatch(new RegExp(`^(Verdict|What-if): .*${words.source}`));
+      await expect.poll(spoken).toMatch(new RegExp(`^(Result|What-if): .*${words.source}`));
       expect(await spoken()).not.toContain('In practice');
     }
     await button(page, 'Back').click();

@@ -107,7 +107,7 @@ test('notes on a range, a lane and the whole run have the same steps in each vie
   for (const screens of [await read(view.page, EDITOR), await read(player, PLAYER)]) {
     expect(screens.map(({ step }) => step)).toEqual([...STOPS, 8]);
     expect(screens.map(({ text }) => notesIn(text))).toEqual([...STOPS.map((step) => NOTES_BY_STEP[step - 1]), []]);
-    expect(screens[0]!.text).toMatch(/Lane shop.*does not occur in this run/);
+    expect(screens[0]!.text).toMatch(/Lifeline shop.*does not occur in this run/);
   }
   const explained = NOTES_BY_STEP.map(
     (_, k) => JSON.parse(cli('explain', 'own.scenario.yaml', '--step', String(k + 1), '--json')).notes,
@@ -189,7 +189,7 @@ test.each([
   await openEditor(NOTED, info);
   const words = '.side .words';
   await expectAfterKey(view.page, words, 'End', 'Result, at step 7');
-  await expect.poll(() => view.announced()).toMatch(/Result, at step 7\. Verdict: .*twice/);
+  await expect.poll(() => view.announced()).toMatch(/Result, at step 7\. .*twice/);
   await expectAfterKey(view.page, words, 'ArrowLeft', 'On the response.');
   await expectAfterKey(view.page, words, 'ArrowRight', 'Result, at step 7');
   await view.press('ArrowRight');

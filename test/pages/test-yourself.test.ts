@@ -13,7 +13,7 @@ import { root } from '../bundled';
 import { axeViolations } from './axe';
 import { goToFragment } from './fragment';
 
-const RULE_QUESTION = 'What is the rule, and what does it cost in practice?';
+const RULE_QUESTION = 'What is the takeaway, and what does it cost in practice?';
 const folder = mkdtempSync(join(tmpdir(), 'faultline-test-'));
 const file = join(folder, 'ch6.html');
 beforeAll(() => {
@@ -94,7 +94,7 @@ test('after a right answer, a card asks for the rule until the reader knows it',
   const page = await openTest({});
   const { rule, cost } = LESSONS.get('machines-shared-memory')!;
   const [main, status] = [page.getByRole('main'), page.getByRole('status')];
-  const anotherRound = () => page.getByRole('button', { name: 'Another round' }).press('Enter');
+  const anotherRound = () => page.getByRole('button', { name: 'Another quiz' }).press('Enter');
   await answerRound(page);
   await anotherRound();
   expect(await status.textContent()).toBe(`Question 1 of 8. Shared memory. ${RULE_QUESTION}`);
@@ -138,7 +138,7 @@ test('a phone without storage repeats the skipped questions', async () => {
     expect(await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
     await page.getByRole('button', { name: 'Skip' }).click();
   }
-  await page.getByRole('button', { name: 'Another round' }).click();
+  await page.getByRole('button', { name: 'Another quiz' }).click();
   expect(await answerRound(page)).toEqual(skipped);
 });
 

@@ -62,6 +62,6 @@ test('an execution keeps its nested blocks and its destroyed participant', async
 test('an export has the warnings of a diagram, and none about attribute values', async () => {
   const lines = ['sequenceDiagram', 'Note over a: crashed', 'b->>a: x'];
   const file = await buildDeck({ files: ['pod.mmd'] }, memoryEnvironment({ 'pod.mmd': lines.join('\n') }));
-  expect(file.warnings).toEqual([expect.stringMatching(/^Diagram “pod”, line 2: this note has no sign, because/)]);
-  expect((await build(fenced('mermaid', ...lines))).warnings).toEqual([expect.stringContaining('has no sign')]);
+  expect(file.warnings).toEqual([expect.stringMatching(/^Diagram “pod”, line 2: this note has no symbol, because/)]);
+  expect((await build(fenced('mermaid', ...lines))).warnings).toEqual([expect.stringContaining('has no symbol')]);
 });

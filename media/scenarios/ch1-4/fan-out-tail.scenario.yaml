@@ -13,7 +13,7 @@ until: 1.5s
 expect:
   - holds: every-part-once
   - stat: { name: slowRequests, of: mean, runs: 1000, from: 0.573, to: 0.695 }
-# A separate lane for “news” alone would reveal the slow backend before the question.
+# A separate lifeline for “news” alone would reveal the slow backend before the question.
 lanes: [alice, web, news, maps]
 verdict:
   at: { kind: return, status: ok }

@@ -40,7 +40,7 @@ verdict:
 notes:
   - at: { kind: deliver, type: Put }
     see: ch6/secondary-indexes#local-indexes
-    text: A *secondary index* finds records by a field that is not their key. The name “miso” selects shard-3, which stores the recipe and its index entry in one atomic write. Each lane shows the index of its shard.
+    text: A *secondary index* finds records by a field that is not their key. The name “miso” selects shard-3, which stores the recipe and its index entry in one atomic write. Each lifeline shows the index of its shard.
     highlight:
       phrase: its index entry
       events: [{ kind: deliver, type: Put }]

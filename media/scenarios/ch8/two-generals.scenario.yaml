@@ -37,7 +37,7 @@ notes:
       phrase: Ada now knows that Ben has the plan
   - at: { kind: lose }
     see: ch8/two-generals#the-impossibility-proof
-    text: Message 6 is lost. Ben’s lane looks exactly as if it had arrived.
+    text: Message 6 is lost. Ben’s lifeline looks exactly as if it had arrived.
     highlight:
       phrase: Message 6 is lost
   - at: { kind: violation }

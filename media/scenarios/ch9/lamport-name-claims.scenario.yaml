@@ -46,7 +46,7 @@ labels:
 notes:
   - at: { kind: deliver, from: bob, to: carol }
     see: ch9/ordering#lamport-timestamps
-    text: "bob’s question has a *Lamport timestamp*: his event counter, 1, with his name to break ties. A receiver takes the maximum of its counter and the timestamp, and adds 1. So alice and carol now have 2, as their lanes show."
+    text: "bob’s question has a *Lamport timestamp*: his event counter, 1, with his name to break ties. A receiver takes the maximum of its counter and the timestamp, and adds 1. So alice and carol now have 2, as their lifelines show."
     highlight:
       phrase: alice and carol now have 2
       events:

@@ -12,7 +12,7 @@ export interface Located {
 export function locationRemark(note: Located): string | undefined {
   const { lane, was } = note;
   if (was !== undefined) return `Written ${was}, ${lineClause(note) ?? 'which does not occur in this run'}`;
-  return lane === undefined ? undefined : `Lane ${lane}`;
+  return lane === undefined ? undefined : `Lifeline ${lane}`;
 }
 
 /** Says why a note on a line of a story or a log has no step. */

@@ -111,6 +111,6 @@ function noteMissingLogs({ lanes }: Run, { note }: ReadContext): void {
   const missing = [...lanes.values()].filter(({ hasLog }) => !hasLog).map(({ name }) => name);
   if (missing.length > 0)
     note(
-      `There is no log of ${missing.slice(0, 10).join(', ')}${missing.length > 10 ? ', …' : ''}. Such a lane shows only what the other logs say.`,
+      `There is no log of ${missing.slice(0, 10).join(', ')}${missing.length > 10 ? ', …' : ''}. Such a lifeline shows only what the other logs say.`,
     );
 }

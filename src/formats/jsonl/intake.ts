@@ -175,7 +175,7 @@ export function createIntake(
         'node',
         'warning',
         'unlisted-node',
-        `node ${quoted(id)} is not in the header; it gets its own lane`,
+        `node ${quoted(id)} is not in the header; it gets its own lifeline`,
         suggestion,
       );
     }

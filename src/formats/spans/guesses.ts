@@ -5,7 +5,8 @@ import { isUnnamed } from '../../spans/span';
 import type { Span } from '../../spans/span';
 import type { SpanPairs } from '../../spans/span-pairs';
 
-const UNNAMED_NOTE = 'Processes without a service name share one lane. Set OTEL_SERVICE_NAME, and export the resource.';
+const UNNAMED_NOTE =
+  'Processes without a service name share one lifeline. Set OTEL_SERVICE_NAME, and export the resource.';
 
 /** Returns one note for each kind of guess, with the id of the first span that it concerns. */
 export function guessNotes(

@@ -65,7 +65,7 @@ export function* writeTimelineSvg(trace: Trace, timeline: Timeline, options: Svg
 
   const laneCount = trace.header.nodes.length - explanation.duplicateLanes.length;
   const facts = [
-    ...(frame.boxes.length < laneCount ? [`${frame.boxes.length} of ${laneCount} lanes`] : []),
+    ...(frame.boxes.length < laneCount ? [`${frame.boxes.length} of ${laneCount} lifelines`] : []),
     ...(scale.zoom > 1 ? ['part of the trace'] : []),
   ];
   const omission = omissionsOf({ frame, crowded }).join(' ');

@@ -93,7 +93,7 @@ export function readChoice(value: unknown): Partial<PictureChoice> {
 }
 
 function eventsText(total: number): string {
-  return `${groupedCountText(total, 'event')}${total > MAX_SVG_EVENTS ? ', shown as the number of events on each lane' : ''}`;
+  return `${groupedCountText(total, 'event')}${total > MAX_SVG_EVENTS ? ', shown as the number of events on each lifeline' : ''}`;
 }
 
 function moveToFront<T>(all: readonly T[], first: T | undefined): readonly T[] {

@@ -174,7 +174,7 @@ function locationLabel(note: PinnedNote, labelOf: (event: number) => string): st
   const { event, until, lane, was } = note;
   const clause = lineClause(note) ?? 'which does not happen in this run';
   if (was !== undefined) return `${was.charAt(0).toUpperCase()}${was.slice(1)}, ${clause}`;
-  if (lane !== undefined) return `Lane ${lane}`;
+  if (lane !== undefined) return `Lifeline ${lane}`;
   if (event < 0) return 'Whole run';
   return `${labelOf(event)}${until === undefined ? '' : ` (up to ${labelOf(until)})`}`;
 }

@@ -93,7 +93,7 @@ export function parseLocationHeading(heading: string): NoteLocationResult {
   if (first === 'lane' && words.length === 2) {
     const lane = parseValue(words[1]!, 'text');
     return lane === undefined
-      ? failure(`${words[1]} is not the name of a lane`)
+      ? failure(`${words[1]} is not the name of a node`)
       : { ok: true, place: { lane: lane as string } };
   }
   if (first === 'at') {

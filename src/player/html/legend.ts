@@ -5,7 +5,7 @@ import { htmlText } from '../../notes/markdown/html-text';
 import type { Html } from '../deck';
 import { paragraphHtml } from './html';
 
-const LANES = 'Each vertical line is the lane of one node, such as a client or a server. Time runs downward.';
+const LANES = 'Each vertical line is the lifeline of one node, such as a client or a server. Time runs downward.';
 
 const BAR = { className: 'operation client-0', d: 'M-4 -14h8v28h-8z', x: 0, y: 0 };
 const POINT = { className: 'operation-place', d: 'M0 -7a7 7 0 0 1 0 14a7 7 0 0 1 0 -14z', x: 0, y: 0 };
@@ -23,7 +23,7 @@ const TEXTS: { readonly [sign: string]: readonly [name: string, description: str
   partition: ['Network partition', 'It blocks the messages that would cross it.'],
   votes: ['Votes or responses', 'Each is granted, missing or refused.'],
   'clock or check': ['Clock or check', 'It shows a clock reading or a comparison.'],
-  result: ['Result', 'A ring marks the result. Its label has ✕ for a failure, and ✓ for a remedy.'],
+  result: ['Result', 'The result is circled. Its label has ✕ for a failure, and ✓ for a remedy.'],
   'in flight': ['Message in flight', 'It has been sent, but not yet delivered.'],
   highlight: ['Highlight', 'It marks what the text of the step is about.'],
   point: ['Linearization point', 'An operation takes effect here. The points are numbered in order.'],

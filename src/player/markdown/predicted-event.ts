@@ -31,7 +31,7 @@ export function numberingWarning(text: string, trace: Trace): string | undefined
   if (lineIndexOf(lines, predicted.event) === lineIndexOf(lines, inGutter.event)) return undefined;
   return [
     `The prediction from ${text} stops before the event that the event list numbers ${eventNumber(predicted.event)},`,
-    'because a question counts each note with a sign as one event.',
+    'because a question counts each Mermaid note with a symbol as one event.',
     'To avoid the ambiguity, use a selector, such as `{ kind: deliver, type: Reply }`, or `note:2`.',
   ].join(' ');
 }

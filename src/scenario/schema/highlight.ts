@@ -15,7 +15,7 @@ const votes = record('an item of "votes"', {
 });
 
 const value = record('an item of "values"', {
-  at: required(eventRule, 'The event at which the lane shows the value.'),
+  at: required(eventRule, 'The event at which the lifeline shows the value.'),
   text: optional(text(100), 'Marks only a value that contains this text. Default: all values at the event.'),
 });
 
@@ -31,7 +31,7 @@ const figurePart = record(
       integer(1, MAX_FRAMES),
       'The number of the frame or run. Default: the last frame with a match, or all runs.',
     ),
-    result: optional(boolean, 'In a verdict: draws the ring and the label of the result here, instead of a highlight.'),
+    result: optional(boolean, 'In a verdict: marks the result and draws its label here, instead of a highlight.'),
   },
   { atLeastOne: ['text', 'row'] },
 );
@@ -44,7 +44,7 @@ export const highlight = record(
     votes: optional(list(votes, 'an item of "votes"', 1, MAX_MARKS), 'Ticks of a quorum to mark.'),
     values: optional(
       list(value, 'an item of "values"', 1, MAX_MARKS),
-      'Stored values, log entries, roles and clock readings to mark in a lane.',
+      'Stored values, log entries, roles and clock readings to mark on a lifeline.',
     ),
     figure: optional(list(figurePart, 'an item of "figure"', 1, MAX_MARKS), 'Parts of the main panels to mark.'),
   },

@@ -15,7 +15,7 @@ import type { CheckContext, RecordOf } from './shape';
 /** The fields that all event rules share. Each use adds `nth` or `count`. */
 export const eventFields = {
   kind: required(choice('event kind', EVENT_KINDS), 'The kind of event, as in the trace.'),
-  node: optional(name('node'), 'The node on whose lane the event is.'),
+  node: optional(name('node'), 'The node on whose lifeline the event is.'),
   type: optional(name('message'), 'The message type of a send, deliver or lose.'),
   from: optional(name('node'), 'The sender.'),
   to: optional(name('node'), 'The receiver.'),

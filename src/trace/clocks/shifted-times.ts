@@ -23,7 +23,7 @@ const MAX_NAMED_LANES = 3;
 /** For a report, or a picture of its spans. Undefined if the times are the recorded ones. */
 export function shiftedTimesText(explanation: ShiftFacts): string | undefined {
   const { clockShifts = [], spans } = explanation.focus?.whole ?? explanation;
-  return sentenceFor(clockShifts.map(({ lane, aheadUs }) => ({ name: spans.laneNames[lane] || 'a lane', aheadUs })));
+  return sentenceFor(clockShifts.map(({ lane, aheadUs }) => ({ name: spans.laneNames[lane] || 'a node', aheadUs })));
 }
 
 /** For a picture of events. The clocks of a simulation are a part of its setup, and shift nothing. */

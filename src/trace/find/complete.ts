@@ -23,7 +23,7 @@ const MAX_COMPLETIONS = 60;
 
 const FIELD_DESCRIPTIONS: { readonly [field: string]: string } = {
   kind: 'kind of event',
-  node: 'whose lane it is on',
+  node: 'whose lifeline it is on',
   type: 'type of message',
   name: 'timer, operation, role …',
   is: 'fault, late, ignored …',

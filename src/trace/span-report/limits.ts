@@ -38,7 +38,7 @@ const LIMIT_TEXTS: { readonly [L in SpanLimit]: string } = {
   errorChain: `An error passed through ${over('errorChain')} spans without a message, so its cause may be wrong.`,
   endedCalls: `A cancelled call ended together with ${over('endedCalls')} calls, so the call that caused the cancellation may be missed.`,
   wrappers: `A cancelled call has ${over('wrappers')} inner spans around it, so the outermost ones may count as failures.`,
-  quotations: `The findings quote ${over('quotations')} different errors, so a recorded error may repeat one of them.`,
+  quotations: `The findings include ${over('quotations')} different errors, so a recorded error may repeat one of them.`,
   keySegments: `Keys or paths with ${over('keySegments')} segments were not compared, so repeated calls may be missed.`,
   statement:
     'A statement is too long or too deeply nested to be read completely, so its tables or writes may be missing.',

@@ -156,7 +156,7 @@ describe('lanes', () => {
       timestamp: 1 + n,
       localEndpoint: { serviceName: 'api', ipv4: `10.0.0.${n}` },
     }));
-    expect(open(JSON.stringify(spans)).missing).toEqual(['The 17 instances of api share one lane.']);
+    expect(open(JSON.stringify(spans)).missing).toEqual(['The 17 instances of api share one lifeline.']);
     expect(open(fixture('spans/instances.otlp.json')).missing).toEqual([
       expect.stringContaining('the instance is guessed by its address'),
     ]);

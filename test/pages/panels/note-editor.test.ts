@@ -44,7 +44,7 @@ test('writes, previews and pins a note with the keyboard', async () => {
   await field().press('ControlOrMeta+Enter');
   await expect.poll(() => editor().count()).toBe(0);
   await view.page.getByRole('tab', { name: /^Notes/, selected: false }).click();
-  await expect.poll(notes).toContain('lane shop');
+  await expect.poll(notes).toContain('lifeline shop');
 });
 
 test('shows the Save button in a short, narrow editor', async () => {

@@ -119,7 +119,7 @@ test('a verdict is below the diagram, leads to its event, and is announced with 
   const { event, text } = sentenceOf(await openLesson('quorum-overlaps'))!;
   await view.page.getByRole('button', { name: `Remedy: ${text}` }).click();
   await expect.poll(() => view.step()).toBe(event);
-  await expect.poll(() => view.announced()).toContain(`Also in the previous quorum: replica-2. Verdict: ${text}`);
+  await expect.poll(() => view.announced()).toContain(`Also in the previous quorum: replica-2. Result: ${text}`);
   expect(await view.page.locator('.picture .decisive.remedy').count()).toBe(1);
   // A node's perspective, like a question, does not reveal the outcome.
   await view.page.locator('.diagram .view').press('s');

@@ -231,7 +231,7 @@ test('tells a screen reader no answer, and takes the answer and Next from keys',
   for (const name of ['Sequence diagram', 'Key events'] as const) {
     await view.show(name);
     const unseen = choiceTexts.reduce((text, each) => text.replaceAll(each, ''), await page.evaluate(unseenTexts));
-    expect(unseen).not.toMatch(/truncat|Note:|Verdict|write is lost|loses an/);
+    expect(unseen).not.toMatch(/truncat|Note:|Result[:,]|write is lost|loses an/);
   }
 
   await page.locator('.view').press('9');

@@ -63,7 +63,7 @@ test('hides, shows and moves lanes with keys and mouse, and keeps them after a r
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('h');
   await expect.poll(() => heads(view)).toEqual([third, second, fourth]);
-  await expectAnnouncement(view, /The lane of alice is hidden/);
+  await expectAnnouncement(view, /The lifeline of alice is hidden/);
   expect(await page.locator('.picture .label.away').first().textContent()).toContain('alice');
   expect(await view.axe()).toEqual([]);
 
@@ -121,7 +121,7 @@ until: 55ms`;
 
   await page.getByRole('button', { name: /a1, a2 and a3 do the same/ }).click();
   await expect.poll(() => heads(view)).toEqual(expanded);
-  await expectAnnouncement(view, /a1, a2 and a3 have their own lanes/);
+  await expectAnnouncement(view, /a1, a2 and a3 have their own lifelines/);
   expect(await page.locator('.where').innerText()).toBe(position);
   await view.screenshot('lanes-expanded');
   await page.keyboard.press('ArrowRight');

@@ -22,7 +22,7 @@ test('shows the signs of this view in the legend, and restores the focus on clos
   await dialog.waitFor();
   const listed = await signsOf(view);
   expect(listed.slice(-3)).toEqual(['operation', 'timer', 'note']);
-  await page.getByText('All signs and keys').click();
+  await page.getByText('All symbols and keys').click();
   expect(await page.locator('.legend details li:visible').count()).toBe(14);
   // All glyphs differ in more than colour. Some are letters.
   const appearances = await page.locator('.legend li').evaluateAll((items) =>

@@ -56,7 +56,7 @@ test('a later visit has the same column and stops, and a reader’s note adds a 
   expect(await view.page.getByRole('tab').count()).toBe(0);
   await expect
     .poll(() => view.announced())
-    .toMatch(/The rule: .* In practice, .* Cost: .* Task: Vary the timeout.*charges\.$/);
+    .toMatch(/Takeaway: .* In practice, .* Cost: .* Task: Vary the timeout.*charges\.$/);
 });
 
 test('Enter acts as Next, fast presses end at the question, and an arrow key moves one step', async () => {

@@ -68,10 +68,10 @@ test('keeps the position of a hidden lane while others move, and refuses to hide
   actions.hide('c');
   actions.hide('d');
   actions.hide('a');
-  expect([lanes(store), store.notice]).toEqual(['a', 'The last lane can’t be hidden']);
+  expect([lanes(store), store.notice]).toEqual(['a', 'The last lifeline can’t be hidden']);
   actions.showAll();
   expect(lanes(store)).toBe('bcad');
-  expect(store.notice).toBe('3 lanes are shown again');
+  expect(store.notice).toBe('3 lifelines are shown again');
 });
 
 test('moves to the nearest visible event when the current lane is hidden', () => {
@@ -86,7 +86,7 @@ test('places communicating nodes next to each other', () => {
   const actions = createLaneActions(store);
   actions.minimizeCrossings();
   expect(['adbc', 'cbda', 'bdac', 'cadb']).toContain(lanes(store));
-  expect(store.notice).toMatch(/cross 0 lanes instead of 3/);
+  expect(store.notice).toMatch(/cross 0 lifelines instead of 3/);
   actions.minimizeCrossings();
   expect(store.notice).toMatch(/already in the best order/);
 });

@@ -185,11 +185,11 @@ export function createHeads(actions: LaneActions, ruler: Ruler, onFocus: (node: 
     const hidden = actions.hiddenNames();
     if (chip.hidden !== (hidden.length === 0)) chip.hidden = hidden.length === 0;
     const names = listText(hidden.map((name) => truncatedLine(name, 40)));
-    const title = `Show the hidden lanes again: ${names}`;
+    const title = `Show the hidden lifelines again: ${names}`;
     if (chip.hidden || chip.title === title) return;
     chip.textContent = `+${hidden.length} hidden`;
     chip.title = title;
-    chip.setAttribute('aria-label', `${chip.textContent}: ${names}. Show all lanes`);
+    chip.setAttribute('aria-label', `${chip.textContent}: ${names}. Show all lifelines`);
   }
 
   function drawHead(head: Head, run: Run, lanes: Lanes, laneIndex: number, time: HeadTime, rightwardPx: number): void {
@@ -263,7 +263,7 @@ function drawToggle({ name, toggle }: Head, equal: readonly string[], isShared: 
   if (equal.length === 0) return toggle.remove();
   name.append(toggle);
   toggle.className = `toggle codicon codicon-${isShared ? 'unfold' : 'fold'}`;
-  toggle.title = `${listText(equal)} do the same. ${isShared ? 'Show a lane for each' : 'Show them in one lane'} (Enter)`;
+  toggle.title = `${listText(equal)} do the same. ${isShared ? 'Show a lifeline for each' : 'Show them in one lifeline'} (Enter)`;
   toggle.setAttribute('aria-label', toggle.title);
   toggle.setAttribute('aria-expanded', String(!isShared));
 }

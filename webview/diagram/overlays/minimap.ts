@@ -78,7 +78,7 @@ export function createMinimap(scope: ViewScope, find: Find, scrollTo: (middle: n
   element.className = 'minimap';
   element.setAttribute('aria-hidden', 'true');
   element.title =
-    'The whole trace: notes or, of two runs, differences; lanes, what was found, faults, violations. Click or drag to scroll.';
+    'The whole trace: notes or, of two runs, differences; lifelines, what was found, faults, violations. Click or drag to scroll.';
   element.hidden = true;
   const canvas = document.createElement('canvas');
   element.append(canvas);

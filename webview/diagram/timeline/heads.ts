@@ -27,7 +27,7 @@ export function createTimelineHeads(
   const element = Object.assign(document.createElement('div'), { className: 'heads' });
   const strip = Object.assign(document.createElement('div'), { className: 'strip', role: 'list', ariaLabel: 'Nodes' });
   const chip = Object.assign(document.createElement('button'), { className: 'hidden-lanes', hidden: true });
-  chip.title = 'Show the hidden lanes again';
+  chip.title = 'Show the hidden lifelines again';
   chip.addEventListener('click', () => actions.showAll());
   element.append(strip, chip);
   // The handles are outside the view, which would not scroll under them.

@@ -14,6 +14,6 @@ export function votesAndVerdict(store: Store, run: Run): string {
     return describeQuorumRow(seenBy === undefined ? row : { ...row, overlap: undefined }) || [];
   });
   if (sentence !== undefined && events.includes(sentence.event) && showsResult(store, run))
-    sentences.push(`Verdict: ${sentence.text}`);
+    sentences.push(`Result: ${sentence.text}`);
   return sentences.map((sentence) => `. ${sentence}`).join('');
 }

@@ -14,7 +14,7 @@ export const CLOCK_DESCRIPTIONS: { readonly [K in ClockMode]: string } = {
   none: 'no clock readings',
   recorded: 'the clocks of the nodes, with the true time',
   lamport: 'Lamport clocks',
-  vector: 'vector clocks: one number per node, in the order of the lanes',
+  vector: 'vector clocks: one number per node, in the order of the lifelines',
   hybrid: 'hybrid logical clocks: the highest known time and a counter',
 };
 

@@ -20,7 +20,7 @@ export function hiddenLine(store: Store, rows: Rows | undefined): TemplateResult
         isFutureHidden(seenBy)
           ? 'Showing only what has happened so far.'
           : html`Showing only events that <bdi>${truncatedLine(seenBy.name, 60)}</bdi> can know about.`
-      }${hasOtherFilters ? ' Filters and hidden lanes also apply.' : ''}</span>
+      }${hasOtherFilters ? ' Filters and hidden lifelines also apply.' : ''}</span>
       ${hasOtherFilters ? html`<vscode-button appearance="secondary" @click=${() => store.showAll()}>Show All</vscode-button>` : nothing}
     </div>`;
   }

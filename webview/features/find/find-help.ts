@@ -4,7 +4,7 @@ import type { TemplateResult } from 'lit';
 
 const EXAMPLES: readonly (readonly [string, string])[] = [
   ['kind:lose', 'events of a kind; * matches anything (kind:timer*)'],
-  ['node:n1 type:Vote', 'both: on this lane, messages of this type'],
+  ['node:n1 type:Vote', 'both: on this lifeline, messages of this type'],
   ['from:n1 to:n2', 'sender and receiver'],
   ['term>3', 'a field of this name, wherever it is; body.term>3 in bodies only'],
   ['t:1s..1.5s', 'time; also t<200ms'],

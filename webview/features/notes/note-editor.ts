@@ -32,7 +32,7 @@ import { fieldStyles } from '../../ui/styles/form-styles';
 const TARGET_OPTIONS: readonly (readonly [NoteDraft['on'], string])[] = [
   ['event', 'A step'],
   ['stretch', 'Several steps'],
-  ['lane', 'A lane'],
+  ['lane', 'A lifeline'],
   ['whole', 'The whole run'],
 ];
 
@@ -176,7 +176,7 @@ export class NoteEditor extends LitElement {
       </label>
       ${
         on === 'lane'
-          ? html`<label>Lane <select @change=${(event: Event) => this.#change({ lane: (event.target as HTMLSelectElement).value })}>${this.lanes.map(
+          ? html`<label>Lifeline <select @change=${(event: Event) => this.#change({ lane: (event.target as HTMLSelectElement).value })}>${this.lanes.map(
               (name) => html`<option value=${name} ?selected=${name === lane}>${truncatedLine(name, 60)}</option>`,
             )}</select></label>`
           : nothing

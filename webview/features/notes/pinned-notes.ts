@@ -11,7 +11,7 @@ import { renderBlocks } from './note-blocks';
 /** Returns a short description of a note's target. */
 export function describeNoteTarget({ event, until, lane, was }: PinnedNote): string {
   if (was !== undefined) return `was ${truncatedLine(was, 80)}`;
-  if (lane !== undefined) return `lane ${truncatedLine(lane, 40)}`;
+  if (lane !== undefined) return `lifeline ${truncatedLine(lane, 40)}`;
   if (event < 0) return 'on the whole run';
   return until === undefined ? stepLabel(event) : `${stepLabel(event)} to ${stepLabel(until)}`;
 }

@@ -16,7 +16,7 @@ import { panelStyles } from '../../ui/styles/panel-styles';
 import { renderBlocks } from './note-blocks';
 import { noteStyles } from './note-styles';
 
-const HINT_TOOLTIP = 'Wrong passage? To quote another one, put the cursor into it, and run Faultline: Insert Diagram…';
+const HINT_TOOLTIP = 'Wrong passage? To show another one, put the cursor into it, and run Faultline: Insert Diagram…';
 
 class StudyPassages extends LitElement {
   static override properties = {
@@ -85,7 +85,7 @@ class StudyPassages extends LitElement {
   }
 
   #excludeButton(index: number): TemplateResult {
-    const label = 'Don’t quote this file';
+    const label = 'Don’t show passages from this file';
     return html`<button class="toggle" title=${label} aria-label=${label} @click=${() => emit(this, 'exclude-file', { index })}>✕</button>`;
   }
 

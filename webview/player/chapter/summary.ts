@@ -24,7 +24,7 @@ export function summarySections(summary: ChapterSummary, actions: SummaryActions
   const { tables, notes, rules } = summary;
   return html`${sectionLinks(summary, actions)}${unsafeHTML(summaryTablesHtml(tables, actions.linkOf))}
     ${notesTemplate(notes, actions)}
-    <h2 id="p-rules" tabindex="-1">The rules</h2>
+    <h2 id="p-rules" tabindex="-1">Takeaways</h2>
     ${rulesTemplate(rules, actions)}`;
 }
 
@@ -32,7 +32,7 @@ export function summarySections(summary: ChapterSummary, actions: SummaryActions
 function sectionLinks({ notes }: ChapterSummary, actions: SummaryActions): TemplateResult {
   return html`<nav class="p-summary-links" aria-label="Sections of the summary">
     <button class="p-link" @click=${actions.openTest}>${TEST_TITLE}</button>
-    ${notes.length === 0 ? nothing : sectionLink('Notes', 'p-notes')}${sectionLink('The rules', 'p-rules')}
+    ${notes.length === 0 ? nothing : sectionLink('Notes', 'p-notes')}${sectionLink('Takeaways', 'p-rules')}
   </nav>`;
 }
 

@@ -15,7 +15,7 @@ export function announcementTemplate(player: Player): TemplateResult {
 
 function announcementOf({ stop, page, whatIf }: Player): string {
   const { verdict, caveats = [] } = whatIf?.run.whatIf ?? {};
-  if (verdict !== undefined) return ['Verdict:', verdict.text, ...caveats].join(' ');
+  if (verdict !== undefined) return ['Result:', verdict.text, ...caveats].join(' ');
   // The rule is in the live region of the column.
   if (stop?.texts.some(({ kind }) => kind === 'ending')) return spokenAdvice(page!);
   if (stop?.asked === undefined) return '';

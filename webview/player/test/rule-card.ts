@@ -7,7 +7,7 @@ import { GRADES } from './round';
 import type { Round } from './round';
 
 /** The build rejects a lesson without a cost. */
-const ASK = 'What is the rule, and what does it cost in practice?';
+const ASK = 'What is the takeaway, and what does it cost in practice?';
 
 interface RuleActions {
   reveal(): void;
@@ -18,7 +18,7 @@ export function ruleCardTemplate(round: Round, { reveal, choose }: RuleActions):
   const grades = GRADES.map((_, index) => html`<li>${gradeButton(round, index, choose)}</li>`);
   const answer = html`${ruleAnswerTemplate(round.card!.lesson.ending)}<ol role="list" class="p-grades">${grades}</ol>`;
   const button = html`<button class="p-reveal" aria-keyshortcuts="Enter" @click=${reveal}>Show the answer</button>`;
-  return html`<div class="prediction" role="group" aria-label="Rule">
+  return html`<div class="prediction" role="group" aria-label="Takeaway">
     <div class="ask"><p>${ASK}</p></div>
     ${round.hidesAnswer ? button : answer}
   </div>`;

@@ -134,13 +134,15 @@ export function createTestPage(root: HTMLElement, options: TestPageOptions): (ro
 
   function resultsBar(): TemplateResult {
     return html`<p>${nextRoundText()}</p>
-      <button @click=${options.startRound}>Another round</button>
+      <button @click=${options.startRound}>Another quiz</button>
       <button aria-label=${SUMMARY_TITLE} @click=${onSingleClick(options.openSummary)}>${SUMMARY_TITLE} →</button>`;
   }
 
   function nextRoundText(): string {
-    if (round.cards.some((card) => !round.isRight(card))) return 'The next round repeats the cards that you missed.';
-    return round.cards.some(({ kind }) => kind !== 'rule') ? 'Later rounds ask for the rules of these lessons.' : '';
+    if (round.cards.some((card) => !round.isRight(card))) return 'The next quiz repeats the questions that you missed.';
+    return round.cards.some(({ kind }) => kind !== 'rule')
+      ? 'Later quizzes ask for the takeaways of these lessons.'
+      : '';
   }
 
   function announcement(): string {

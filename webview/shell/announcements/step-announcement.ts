@@ -45,14 +45,14 @@ export function stepAnnouncement(store: Store, run: Run, { hasPosition, notice =
 
 function spokenVerdict({ info, previous, sentence }: Run, notice: string): string[] {
   const verdict = (previous && shownVerdict(previous.ghost, info.experiment)) ?? sentence;
-  return verdict === undefined || notice.includes(verdict.text) ? [] : [`Verdict: ${withFullStop(verdict.text)}`];
+  return verdict === undefined || notice.includes(verdict.text) ? [] : [`Result: ${withFullStop(verdict.text)}`];
 }
 
 function spokenResult(store: Store, run: Run): string[] {
   const { event, text } = shownSentence(run)!;
   const heading = resultHeading(stepPosition(store, event).row - 1);
   const notes = resultNotes(store, run).map(spokenNote);
-  return [`${heading}.`, `Verdict: ${withFullStop(text)}`, ...notes];
+  return [`${heading}.`, withFullStop(text), ...notes];
 }
 
 function lessonTexts(store: Store, run: Run): string[] {

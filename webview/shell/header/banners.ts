@@ -199,7 +199,7 @@ export function createBanners(
     const choice = (value: typeof shown, label: string): TemplateResult =>
       radio('lanes', value, shown, label, () => transport.send({ type: 'showLanes', lanes: value }));
     return html`<fieldset class="banner clocks">
-      <legend>Lanes</legend>${icon('split-horizontal')}<span class="text">Some services have several instances or agents.</span>
+      <legend>Lifelines</legend>${icon('split-horizontal')}<span class="text">Some services have several instances or agents.</span>
       ${choice('instances', 'Each by itself')}${choice('services', 'One for each service')}
     </fieldset>`;
   }

@@ -7,6 +7,6 @@ import type { Run } from '../../store/store';
 
 export function insertLink(transport: Transport, run: Run): TemplateResult {
   const insert = (): void => transport.send({ type: 'hostCommand', command: 'insertRun' });
-  const title = `Insert this diagram${isLesson(run) ? ', the rule' : ''} and your notes on this run`;
+  const title = `Insert this diagram${isLesson(run) ? ', the takeaway' : ''} and your notes on this run`;
   return html`<button class="link insert-run" title=${title} @click=${insert}>Insert into ${run.info.kind === 'trace' ? 'a document' : 'study notes'}</button>`;
 }

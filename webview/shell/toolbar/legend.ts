@@ -60,7 +60,7 @@ export function createLegend(store: Store): Legend {
         <h3>Keys</h3>
         ${keyList(MAIN_KEYS, store)}
         <details>
-          <summary>All signs and keys</summary>
+          <summary>All symbols and keys</summary>
           <ul class="picture">${SIGNS.map(signItem)}</ul>
           <h3>All keys</h3>
           ${keyList(LEGEND_KEYS, store)}

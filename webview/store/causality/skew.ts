@@ -30,7 +30,7 @@ export function createSkew(store: Store, clocks: ClockStore): Skew {
     store.setView({ skew: names.slice(-2) });
     const [first, second] = store.view.skew;
     if (first === undefined) return store.announce('Clocks are no longer compared');
-    if (second === undefined) return store.announce(`Choose another lane to compare its clock with that of ${first}`);
+    if (second === undefined) return store.announce(`Choose another node to compare its clock with that of ${first}`);
     const skew = current();
     store.announce(skew === undefined ? `The clocks of ${first} and ${second} are compared` : skew.label);
   }

@@ -35,18 +35,18 @@ export function createLaneActions(store: Store): LaneActions {
       const shown = shownNames();
       const names = namesInLaneOf(name);
       if (names.length === 0) return;
-      if (shown.length === 1) return store.announce('The last lane can’t be hidden');
+      if (shown.length === 1) return store.announce('The last lifeline can’t be hidden');
       store.setView({ hiddenLanes: [...store.view.hiddenLanes, ...names] });
-      store.announce(`The lane of ${listText(names)} is hidden`);
+      store.announce(`The lifeline of ${listText(names)} is hidden`);
     },
     showAll() {
       const { hiddenLanes } = store.view;
-      if (hiddenLanes.length === 0) return store.announce('All lanes are shown');
+      if (hiddenLanes.length === 0) return store.announce('All lifelines are shown');
       store.setView({ hiddenLanes: [] });
       store.announce(
         hiddenLanes.length === 1
-          ? `The lane of ${hiddenLanes[0]!} is shown again`
-          : `${hiddenLanes.length} lanes are shown again`,
+          ? `The lifeline of ${hiddenLanes[0]!} is shown again`
+          : `${hiddenLanes.length} lifelines are shown again`,
       );
     },
     move(by, name = currentName()) {
@@ -59,7 +59,7 @@ export function createLaneActions(store: Store): LaneActions {
       const others = store.view.expandedLanes.filter((each) => !names.includes(each));
       const isShared = namesInLaneOf(name).length > 1;
       store.setView({ expandedLanes: isShared ? [...others, ...names] : others });
-      store.announce(`${listText(names)} ${isShared ? 'have their own lanes' : 'share one lane'}`);
+      store.announce(`${listText(names)} ${isShared ? 'have their own lifelines' : 'share one lifeline'}`);
       return namesInLaneOf(name)[0];
     },
     equalTo,
@@ -84,7 +84,7 @@ export function createLaneActions(store: Store): LaneActions {
     },
     resetOrder() {
       store.setView({ laneOrder: [] });
-      store.announce('The lanes are in their original order');
+      store.announce('The lifelines are in their original order');
     },
   };
 
@@ -100,10 +100,10 @@ export function createLaneActions(store: Store): LaneActions {
     const all = orderedNodes(columns.nodes, store.view.laneOrder, columns.defaultLanes);
     const shown = shownNames().map((name) => columns.nodeIndex(name));
     const better = minimizeCrossings(shown, traffic);
-    if (better === shown) return store.announce('The lanes are already in the best order');
+    if (better === shown) return store.announce('The lifelines are already in the best order');
     const [before, after] = [crossings(shown, traffic), crossings(better, traffic)];
     saveOrder(columns, [...better, ...all.filter((node) => !better.includes(node))]);
-    store.announce(`The lanes are reordered: messages cross ${after} lanes instead of ${before}`);
+    store.announce(`The lifelines are reordered: messages cross ${after} lifelines instead of ${before}`);
   }
 
   function moveTo(name: string, index: number): void {
@@ -112,7 +112,7 @@ export function createLaneActions(store: Store): LaneActions {
     const from = shown.indexOf(name);
     const to = Math.max(0, Math.min(shown.length - 1, index));
     if (columns === undefined || from < 0) return;
-    if (to === from) return store.announce(`The lane of ${name} can’t move further`);
+    if (to === from) return store.announce(`The lifeline of ${name} can’t move further`);
     // Insert next to the visible neighbour, so that hidden lanes keep their relative positions.
     const others = orderedNodes(columns.nodes, store.view.laneOrder, columns.defaultLanes).filter(
       (node) => columns.nodes[node]!.id !== name,
@@ -120,7 +120,7 @@ export function createLaneActions(store: Store): LaneActions {
     const neighbour = columns.nodeIndex(shown[to]!);
     const insertAt = others.indexOf(neighbour) + (to > from ? 1 : 0);
     saveOrder(columns, [...others.slice(0, insertAt), columns.nodeIndex(name), ...others.slice(insertAt)]);
-    store.announce(`The lane of ${name} is number ${to + 1} of ${shown.length}`);
+    store.announce(`The lifeline of ${name} is number ${to + 1} of ${shown.length}`);
   }
 
   function saveOrder(columns: ViewColumns, order: readonly number[]): void {

@@ -261,7 +261,7 @@ export function createVisibilityController(state: StoreState, canFetchStory: boo
     const name = run.columns.nodes[run.columns.node[event]!]?.id ?? '';
     if (reason === 'lane') {
       state.view = { ...state.view, hiddenLanes: state.view.hiddenLanes.filter((each) => each !== name) };
-      state.announce(`The lane of ${name} is shown again`);
+      state.announce(`The lifeline of ${name} is shown again`);
     } else if (reason === 'story') {
       if (story?.hidden === undefined) return;
       gap = gapAround(story, event);

@@ -185,7 +185,7 @@ export function listenToDrags(scope: ViewScope, view: HTMLElement, targets: Drag
     armed = true;
     view.classList.add('armed');
     store.announce(
-      'Drag from one lane to another for a partition, or along one lane for a pause. Press Escape to cancel',
+      'Drag from one lifeline to another for a partition, or along one lifeline for a pause. Press Escape to cancel',
     );
   }
 

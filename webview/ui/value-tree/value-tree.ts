@@ -189,13 +189,13 @@ export class ValueTree extends LitElement {
   #pinButton({ path, name }: ValueRow): TemplateResult | typeof nothing {
     if (this.pinned === undefined) return nothing;
     const pinned = this.pinned.includes(path);
-    const title = `${pinned ? 'Hide' : 'Show'} ${name} along the lane (P)`;
+    const title = `${pinned ? 'Hide' : 'Show'} ${name} along the lifeline (P)`;
     return html`<button class="pin ${pinned ? 'pinned' : ''}" tabindex="-1" title=${title} aria-hidden="true" @click=${(
       event: Event,
     ) => {
       event.stopPropagation();
       this.#emitPin(path);
-    }}>${glyph('pin')}</button>${pinned ? html`<span class="unseen">, drawn along the lane</span>` : nothing}`;
+    }}>${glyph('pin')}</button>${pinned ? html`<span class="unseen">, drawn along the lifeline</span>` : nothing}`;
   }
 
   #emitPin(path: string): void {

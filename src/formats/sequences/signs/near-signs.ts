@@ -79,7 +79,7 @@ function noteHint(line: SourceLine, names: Names, outages: OpenOutages): Problem
   const target = NOTE_TARGET.exec(lead)?.[1] ?? '';
   const suggestion = signFor(text, names, outages.at(target));
   for (const form of formsOf(suggestion ?? text, names)) outages.addNote(target, form);
-  const message = 'this note is drawn as plain text, although it is close to the form of a sign';
+  const message = 'this note is drawn as plain text, although it is close to the form of a symbol';
   return suggestion === undefined ? undefined : hintAt(line, lead, text, message, suggestion);
 }
 

@@ -1,4 +1,4 @@
-/** *Add My Study Notes…*, *Don’t Quote This File* and *Repair Encoding*. */
+/** *Add My Study Notes…*, *Don’t Show Passages from This File* and *Repair Encoding*. */
 import { Uri, window, workspace } from 'vscode';
 import { isNotesFile } from '../../../notes/user/notes-name';
 import { repairFile } from '../../documents/encoding-repair';
@@ -17,7 +17,7 @@ export function excludeStudyNotes(argument: unknown): void {
   if (uri === undefined) return;
   const { status } = studyChoiceOf(uri);
   updateStudyChoice(uri, { status: 'excluded' });
-  const message = `Faultline no longer quotes ${nameOf(uri)}. To quote it again later, add it in My Notes.`;
+  const message = `Faultline no longer shows passages from ${nameOf(uri)}. To show them again later, add the file in My Notes.`;
   void window.showInformationMessage(message, 'Undo').then((choice) => choice && updateStudyChoice(uri, { status }));
 }
 

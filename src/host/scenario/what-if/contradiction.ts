@@ -21,7 +21,7 @@ export function contradictionOf(before: Result, after: Result, steps: readonly W
   const hasEvent = (note: Scenario['notes'][number], { run }: Result): boolean => pinNote(note, run.trace).event >= 0;
   if (scenario.notes.some((note) => hasEvent(note, before) && !hasEvent(note, after)))
     return 'a note would lose its event';
-  if (scenario.verdict !== undefined) return 'the verdict describes the original run';
+  if (scenario.verdict !== undefined) return 'the text of the result describes the original run';
   if (!hasSentences(scenario)) return undefined;
   const onlyAdds = steps.every(({ patch }) =>
     patch.every(({ index, from }) => index !== undefined && from === undefined),

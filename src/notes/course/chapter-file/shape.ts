@@ -48,8 +48,8 @@ export const wordsFields = {
   verdict: optional(
     record('a verdict', {
       text: required(prose, 'The cause and its effect.'),
-      result: required(prose, 'The label at the ring.'),
-      at: optional(plainObject, 'The ringed event. Default: the violation that explains the colour.'),
+      result: required(prose, 'The label of the result in the diagram.'),
+      at: optional(plainObject, 'The event that shows the result. Default: the violation that explains the colour.'),
       highlight: required(plainObject, 'The cause.'),
     }),
     'The words of the run. Its warnings are generated.',
@@ -140,7 +140,7 @@ const lessonFields = {
     'The first step, in about 30 words: who exists, what is stored, and what the clients want.',
   ),
   question: optional(question, 'The prediction. It stays when a lesson leaves its path, because of stored progress.'),
-  rule: optional(prose, 'The general rule, which starts the ending.'),
+  rule: optional(prose, 'The takeaway, which the last step shows first.'),
   practice: optional(prose, 'The advice. It continues the words “In practice,”.'),
   cost: optional(prose, 'The cost of following the advice.'),
   try: optional(prose, 'The task: what to find out with the controls or the buttons.'),

@@ -102,7 +102,7 @@ function ruleTable(compilation: Compilation, lessons: readonly string[]): Summar
     const { name, rule } = lessonOf(compilation, lesson);
     return [{ name, lesson }, { text: rule }];
   });
-  return { kind: 'rules', head: [{ name: 'Term or limit' }, { name: 'Rule' }], rows };
+  return { kind: 'rules', head: [{ name: 'Term or limit' }, { name: 'Takeaway' }], rows };
 }
 
 function problemCell({ problem, text, lesson }: RemedyRowEntry | GridRowEntry): SummaryCell {

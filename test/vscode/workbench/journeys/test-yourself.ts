@@ -20,7 +20,7 @@ export async function testYourself(workbench: Workbench): Promise<void> {
   await workbench.page.getByRole('tab', { name: 'Chapter 7: Test yourself' }).click();
   expect(await (await workbench.webview('.p-test-results')).getByRole('main').innerText()).toBe(results);
 
-  await round.getByRole('button', { name: 'Another round' }).press('Enter');
+  await round.getByRole('button', { name: 'Another quiz' }).press('Enter');
   const next = await workbench.webview('.p-test-card:focus svg');
   // Enter reveals the answer if the card asks for a rule.
   for (const key of ['Enter', '2']) await keyboard.press(key);
