@@ -31,6 +31,7 @@ const MAX_TIME_MS = 8.64e15;
 
 /** `lessons` and the returned ids are in the order of the chapter. */
 export function chooseRound(lessons: readonly LessonRecord[]): string[] {
+  // A round tests the lessons that the reader has read, or the whole chapter if there is none yet.
   // A tested question stays eligible, because only another answer clears its miss.
   const eligible = lessons.some(isRead) ? lessons.filter((each) => isRead(each) || each.tested !== undefined) : lessons;
   const untested = bySectionsInTurn(eligible.filter(({ tested }) => tested === undefined));

@@ -49,7 +49,10 @@ export function* overlapsOf(
   return { subject: subjectOf(targets.all, store), requests, gap: gapTextOf(selection, gap) };
 }
 
-/** Only the listed requests are read, so the kinds are not joined. */
+/**
+ * A request that shares an identifier with the selected one is more likely to have used the same row, so it comes
+ * first. Only the listed requests are read, so the kinds are not joined.
+ */
 function sameSubjectFirst(matches: readonly Match[], own: ListedTrace | undefined): readonly Match[] {
   if (own === undefined || matches.length < 2) return matches;
   const subjects = new Set(requestSubjects(own).map(identifierText));
