@@ -48,8 +48,8 @@ function orphanWarning({ name, orphans, differences }: DocumentReview): string[]
   const lines = orphans.map(({ line }) => line + 1).join(', ');
   const remarks =
     orphans.length === 1
-      ? `1 remark whose note is gone, at line ${lines}`
-      : `${orphans.length} remarks whose notes are gone, at lines ${lines}`;
+      ? `1 inserted note whose original is gone, at line ${lines}`
+      : `${orphans.length} inserted notes whose originals are gone, at lines ${lines}`;
   const advice = differences.some(({ kind }) => kind === 'gone') ? ` To remove or keep it, run ${REFRESH}.` : '';
   return [`${name} has ${remarks}. That text is included.${advice}`];
 }
@@ -75,7 +75,7 @@ function undecidedWarning(document: string, differences: readonly Difference[]):
   // The export reads no recording, so it cannot tell which notes are on the part that a picture shows.
   if (unchecked.size > 0)
     sentences.push(
-      `${document} shows a part of a recording, and does not quote ${countText(unchecked.size, 'public note')} on that recording: ${byAuthor(unchecked)}. ` +
+      `${document} shows a part of a recording, and does not include ${countText(unchecked.size, 'public note')} on that recording: ${byAuthor(unchecked)}. ` +
         `${REFRESH} offers only the notes on that part.`,
     );
   return sentences.length === 0 ? [] : [sentences.join(' ')];

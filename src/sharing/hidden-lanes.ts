@@ -54,7 +54,7 @@ export function isOnHiddenLane({ header, node }: Trace, event: number): boolean 
 /** Returns the sentence with which a page states its hidden lanes, if it has any. */
 export function hiddenLanesOmission(trace: Trace): string[] {
   const { length } = hiddenLaneIds(trace);
-  return length === 0 ? [] : [`The author has hidden ${countText(length, 'lane')}.`];
+  return length === 0 ? [] : [`The author has hidden ${countText(length, 'lifeline')}.`];
 }
 
 /** Omits the notes on a hidden lane and on its events, as a picture does. */

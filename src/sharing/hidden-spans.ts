@@ -17,7 +17,7 @@ type Fields = { readonly [field: string]: unknown };
 /** The fields of findings, rows and summaries that name a service or a lane, and those that name an operation. */
 const PARTY_FIELDS = ['service', 'lane', 'caller', 'callee', 'transitTo', 'peer', 'broker'];
 const OPERATION_FIELDS = ['name', 'label', 'within'];
-const HOLE_OF_HIDDEN_LANE = 'The recording of a hidden lane is incomplete.';
+const HOLE_OF_HIDDEN_LANE = 'The recording of a hidden node is incomplete.';
 
 /** `ids` has the IDs of the hidden lanes. Also returns the placeholders of the operations. */
 export function explainedWithout(

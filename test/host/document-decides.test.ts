@@ -108,7 +108,7 @@ test('after a week of three members, each output has exactly the remarks of the 
       ['kept-Anna', 'deleted-Boris', 'draft-Boris', 'kept-Vera', 'unselected-Vera', 'whatif-Boris'],
     ],
   ]);
-  expect([window.notices.at(-1), window.questions]).toEqual(['Refreshed 2 diagrams. Inserted 4 remarks.', []]);
+  expect([window.notices.at(-1), window.questions]).toEqual(['Refreshed 2 diagrams. Inserted 4 notes.', []]);
   await edit(/.*deleted-Boris\n.*\n/, '');
   await edit('draft-Boris', 'edited-Boris');
   const remarks = ['edited-Boris', 'kept-Anna', 'kept-Vera'];

@@ -110,8 +110,8 @@ describe.each(['CRLF', 'Windows-1251', 'unsaved', 'ignored'])('in a file that is
     if (kind !== 'unsaved') await settled(document.save());
     Object.assign(window, { confirms: false, questions: [] });
     await settled(window.rename({ oldUri: uriOf(OWN_FILE), newUri: uriOf(`private/${OWN_FILE}`) }));
-    const warning = expect.stringContaining('ddia.md has remarks that match private notes, at lines 9, 12.');
-    expect(window.questions).toEqual(kind === 'ignored' ? [] : ['Also remove 2 remarks from ddia.md?']);
+    const warning = expect.stringContaining('ddia.md has inserted notes that match private notes, at lines 9, 12.');
+    expect(window.questions).toEqual(kind === 'ignored' ? [] : ['Also remove 2 inserted notes from ddia.md?']);
     await run('present', document.uri);
     expect([window.alerts, document.text]).toEqual([[warning], both]);
   });

@@ -226,7 +226,7 @@ test('three members insert, merge, refresh, present and print', async () => {
     [...'ABAABA'].map((letter) => [letter, letter === 'A' ? loss : request]),
   );
   expect(lettersOf(runToEnd(handoutOf(deck)))).toBe('ABAB');
-  expect(window.alerts.join()).not.toMatch(/plain text|remark/i);
+  expect(window.alerts.join()).not.toMatch(/plain text|note by|inserted note/i);
   commit(clones[2]!, windowFiles());
   expect(JSON.stringify(filesOf(clones[2]!))).not.toContain('Secret');
 });
@@ -356,8 +356,8 @@ test.each([
   await refresh();
   expect(rendered()).toEqual(['A', 'B', 'C'].map((letter) => `${letter} · Anna: ${remark}`));
   expect(window.alerts).toEqual([
-    expect.stringMatching(`^The remark by Anna \\(step .*\\) ${warning}`),
-    expect.stringContaining(`, like 1 other remark, ${warning}`),
+    expect.stringMatching(`^The note by Anna \\(step .*\\) ${warning}`),
+    expect.stringContaining(`, like 1 other note, ${warning}`),
   ]);
 });
 
@@ -503,7 +503,7 @@ describe('a recording', () => {
     await write('a.mmd', story(pay, busy, pay, timeout));
     await refresh('incident.md');
     expect([rendered('incident.md'), drawnLetters('incident.md')]).toEqual([['A · Anna: x'], ['']]);
-    expect(window.alerts.splice(0)).toEqual([expect.stringContaining('Remark A at line')]);
+    expect(window.alerts.splice(0)).toEqual([expect.stringContaining('Inserted note A at line')]);
 
     const page = await openRecording('a.mmd', SEQUENCE);
     const note = {
@@ -574,7 +574,7 @@ describe('a recording', () => {
       const before = textOf('incident.md');
       await refresh('incident.md');
       expect([textOf('incident.md'), drawnLetters('incident.md')]).toEqual([before, ['']]);
-      expect(window.alerts.splice(0)).toEqual([expect.stringContaining('Remark A at line')]);
+      expect(window.alerts.splice(0)).toEqual([expect.stringContaining('Inserted note A at line')]);
     });
 
     test('gets a letter after a confirmation if it was inserted before that', async () => {

@@ -23,7 +23,7 @@ vi.mock('vscode', async () => ({
 test('the shortened names follow the texts, and Select All does not select them', async () => {
   const kinds: Quotation['kind'][] = ['name', 'error', 'log'];
   const rows = quotationRows(kinds.map((kind) => ({ key: kind, text: kind, kind, placeholder: '…' })));
-  expect(rows.map(({ label }) => label)).toEqual(['Quotations', 'error', 'log', 'Shortened names', 'name']);
+  expect(rows.map(({ label }) => label)).toEqual(['Recorded texts', 'error', 'log', 'Shortened names', 'name']);
   const result = showNoteList({ title: '', placeholder: '', rows });
   listeners.get('onDidTriggerButton')!(pick.buttons[0]);
   listeners.get('onDidAccept')!();

@@ -56,22 +56,22 @@ test('the list has each difference, and an export counts them and omits the priv
   club.window.listActions = ['cancel'];
   const rows = await club.refresh(decline);
   expect(textsOf(rows)).toEqual([
-    expect.stringMatching(/^Vera: “secret-text” Remove the remark at line \d+: its note is private/),
+    expect.stringMatching(/^Vera: “secret-text” Remove the inserted note at line \d+: its original is private/),
     'Anna: “changed-text” Replace “old-text”',
     expect.stringMatching(/^Chen: “new-text” Insert · /),
     expect.stringMatching(/^Chen: “homework-text” Insert with the diagram “.*[Ll]ease/),
     expect.stringMatching(/^Anna: “whatif-text” Insert with the diagram/),
-    expect.stringMatching(/^Boris: “withdrawn-text” Remove the remark at line \d+: its note is gone$/),
+    expect.stringMatching(/^Boris: “withdrawn-text” Remove the inserted note at line \d+: its original is gone$/),
   ]);
   expect([rows.filter(({ picked }) => picked), club.files]).toEqual([[], before]);
   const { deck, warning } = await club.exported();
   expect(wordsIn(deck)).toEqual(['old', 'withdrawn']);
   expect(warning).toMatch(
-    /1 remark whose note is gone, at line \d+\. That text is included\..*Refresh.*matches a private note, at line \d+\. That text is omitted\..* lacks 4 public notes: 2 by Anna, 2 by Chen\..*Refresh/,
+    /1 inserted note whose original is gone, at line \d+\. That text is included\..*Refresh.*matches a private note, at line \d+\. That text is omitted\..* lacks 4 public notes: 2 by Anna, 2 by Chen\..*Refresh/,
   );
   expect(wordsIn(warning)).toEqual([]);
   expect(club.window.reports.at(-1)).toMatch(
-    /^Exported page\.html: \d+ pages\. ddia\.md has 1 remark whose .{0,200}\d more warnings? in the details\.$/,
+    /^Exported page\.html: \d+ pages\. ddia\.md has 1 inserted note whose .{0,200}\d more warnings? in the details\.$/,
   );
 });
 
@@ -79,7 +79,7 @@ test('selecting each row inserts, replaces and removes, with each diagram at its
   const club = await week();
   await club.refresh(select);
   expect(club.window.notices.at(-1)).toBe(
-    'Refreshed 1 diagram. Added 2 diagrams. Inserted 3 remarks. Removed 2 remarks. Replaced 1 remark.',
+    'Refreshed 1 diagram. Added 2 diagrams. Inserted 3 notes. Removed 2 inserted notes. Replaced 1 inserted note.',
   );
   expect(
     club
@@ -109,7 +109,7 @@ test('declined rows stay decided in another profile, until a note changes', asyn
   const { deck, warning } = await club.exported();
   expect([await club.refresh(), wordsIn(deck)]).toEqual([[], ['old', 'secret', 'withdrawn']]);
   expect(warning).toMatch(
-    /pages\. ddia\.md has a remark that matches a private note, at line \d+\. That text is included, [^.]*\. ddia\.md has 1 remark whose note is gone, at line \d+\. That text is included\. Included: /,
+    /pages\. ddia\.md has an inserted note that matches a private note, at line \d+\. That text is included, [^.]*\. ddia\.md has 1 inserted note whose original is gone, at line \d+\. That text is included\. Included: /,
   );
   await club.edit('changed-text', 'again-text', ANNA);
   expect(textsOf(await club.refresh())).toEqual(['Anna: “again-text” Replace “old-text”']);
@@ -385,8 +385,14 @@ describe('three clones', () => {
           expect(textsOf(await club.refresh())).toEqual([]);
           expect(deck).not.toContain('secret');
           const others = warning
-            .replace(/ ddia\.md has (?:a remark|remarks) that match[^.]*\. That text is included, [^.]*\./, '')
-            .replace(/ ddia\.md has \d+ remarks? whose notes? (?:is|are) gone[^.]*\. That text is included\./, '')
+            .replace(
+              / ddia\.md has (?:an inserted note|inserted notes) that match[^.]*\. That text is included, [^.]*\./,
+              '',
+            )
+            .replace(
+              / ddia\.md has \d+ inserted notes? whose originals? (?:is|are) gone[^.]*\. That text is included\./,
+              '',
+            )
             // A private file is not in Git, so another member's rename cannot update it.
             .replace(
               / The notes in private\/\S+ are not included, because its run \S+ is missing;.*?\.yaml\.(?= )/g,

@@ -77,7 +77,7 @@ test.each([
   const author = openClub(files);
   author.window.pickedButton = button;
   await ROUTES[route](author);
-  expect(author.window.questions).toEqual(['Also remove 1 remark from ddia.md?']);
+  expect(author.window.questions).toEqual(['Also remove 1 inserted note from ddia.md?']);
   expect(wordsIn((await author.exported()).deck)).toEqual(button === KEEP ? exported : ['public']);
   // Only the saved files are committed.
   share(Object.fromEntries(Object.keys(author.files).map((name) => [name, author.window.disk.read(uriOf(name))])));
@@ -88,7 +88,7 @@ test.each([
   const { deck, warning } = await openClub(pulled, 'Moderator').exported();
   expect([wordsIn(Object.values(pulled).join()), wordsIn(deck)]).toEqual([exported, exported]);
   expect(warning).toMatch(
-    button === REMOVE ? /^$/ : /1 remark whose note is gone, at line \d+\. That text is included\./,
+    button === REMOVE ? /^$/ : /1 inserted note whose original is gone, at line \d+\. That text is included\./,
   );
 });
 
@@ -101,7 +101,7 @@ test.each(Object.entries(ROUTES))('the %s changes only the remark, in each share
   await makePrivate(club);
   const expected = study.replace(ANNAS_REMARK, '');
   expect(wordsIn(expected)).toEqual(['public']);
-  expect(club.window.questions).toEqual(['Also remove 3 remarks from ddia.md, edited.md and mixed.md?']);
+  expect(club.window.questions).toEqual(['Also remove 3 inserted notes from ddia.md, edited.md and mixed.md?']);
   expect(club.files).toMatchObject({
     'ddia.md': expected,
     'edited.md': expected,

@@ -29,7 +29,7 @@ const CHANGE_TARGET = 'Change the File or Heading…';
 export function showNoteList({ title, placeholder, rows, action }: NoteList): Promise<ListResult | undefined> {
   const pick = window.createQuickPick<NoteRow>();
   const changeRow: NoteRow = { label: CHANGE_TARGET };
-  const selectAll = { iconPath: new ThemeIcon('check-all'), tooltip: 'Select All Quotations' };
+  const selectAll = { iconPath: new ThemeIcon('check-all'), tooltip: 'Select All Recorded Texts' };
   const buttons = [{ iconPath: new ThemeIcon('eye'), tooltip: 'Show the Whole Text' }];
   const items = rows.map((row) => (row.quotation?.isCut ? { ...row, buttons } : row));
   const quotations = items.filter(({ quotation }) => quotation !== undefined);
@@ -59,7 +59,7 @@ export function showNoteList({ title, placeholder, rows, action }: NoteList): Pr
       else finish(false);
     });
     pick.onDidTriggerItemButton(
-      ({ item }) => void window.showInformationMessage('Quotation', { modal: true, detail: item.quotation!.text }),
+      ({ item }) => void window.showInformationMessage('Recorded text', { modal: true, detail: item.quotation!.text }),
     );
     pick.onDidHide(() => {
       resolve(undefined);

@@ -27,7 +27,7 @@ export interface Selection {
 /** About the width of a row. */
 const LINE_CHARS = 72;
 const MAX_ROW_CHARS = 2_000;
-const PLACEHOLDER = 'Select the recorded texts to quote, and press Enter';
+const PLACEHOLDER = 'Select the recorded texts to include, and press Enter';
 
 /** Without a title, no list appears and nothing is selected. That is for a caller that names its target. */
 export function createSelection(title: string | undefined): Selection {
@@ -90,7 +90,7 @@ export function quotationRows(quotations: readonly Quotation[], picked?: Readonl
   const group = (title: string, members: readonly Quotation[]): NoteRow[] =>
     members.length === 0 ? [] : [separator(title), ...members.map((each) => quotationRow(each, picked))];
   const [names, texts] = [true, false].map((isName) => quotations.filter(({ kind }) => (kind === 'name') === isName));
-  return [...group('Quotations', texts!), ...group('Shortened names', names!)];
+  return [...group('Recorded texts', texts!), ...group('Shortened names', names!)];
 }
 
 function quotationRow({ key, text, kind, placeholder }: Quotation, picked: ReadonlySet<string> | undefined): NoteRow {

@@ -68,13 +68,13 @@ export function damageWarnings(remarks: readonly InsertedRemark[]): string[] {
     .filter(({ isDamaged, picture }) => isDamaged && picture !== undefined)
     .map(
       ({ line }) =>
-        `The remark at line ${line + 1} is not attached to an event, because its comment is damaged or missing.`,
+        `The inserted note at line ${line + 1} is not attached to an event, because its comment is damaged or missing.`,
     );
 }
 
 export function missingEventWarning({ letter, line, isUnconfirmed }: Omit<PinnedRemark, 'event'>): string {
   const reason = isUnconfirmed
-    ? 'it does not store its line, and several lines fit. Confirm the step of its note if the diagram asks for that, and refresh the document'
+    ? 'it does not store its line, and several lines fit. Confirm the step of the original note if the diagram asks for that, and refresh the document'
     : 'the diagram does not have its event';
-  return `Remark ${letter} at line ${line + 1} has no mark, because ${reason}.`;
+  return `Inserted note ${letter} at line ${line + 1} has no mark, because ${reason}.`;
 }

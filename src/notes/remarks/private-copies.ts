@@ -39,8 +39,8 @@ export function privateCopies(
 export function privateCopiesText(document: string, copies: readonly InsertedRemark[]): string {
   const lines = copies.map(({ line }) => line + 1).join(', ');
   return copies.length === 1
-    ? `${document} has a remark that matches a private note, at line ${lines}.`
-    : `${document} has remarks that match private notes, at lines ${lines}.`;
+    ? `${document} has an inserted note that matches a private note, at line ${lines}.`
+    : `${document} has inserted notes that match private notes, at lines ${lines}.`;
 }
 
 function resembles(remark: string, note: string): boolean {

@@ -49,15 +49,11 @@ export function delimiterWarnings(remarks: readonly Pick<Remark, 'author' | 'tex
   const subjects = new Map<string, string[]>();
   for (const { author, text, location } of remarks)
     for (const notice of remarkNotices(text))
-      addTo(
-        subjects,
-        notice,
-        `${author === undefined ? 'The unsigned remark' : `The remark by ${author}`} (${location})`,
-      );
+      addTo(subjects, notice, `${author === undefined ? 'The unsigned note' : `The note by ${author}`} (${location})`);
   // A collapsed notification shows only its first sentence.
   const byHarm = [...subjects].sort(([a], [b]) => REMARK_NOTICE_ORDER.indexOf(a) - REMARK_NOTICE_ORDER.indexOf(b));
   return byHarm.map(([notice, [first, ...others]]) => {
-    const more = others.length === 0 ? '' : `, like ${countText(others.length, 'other remark')},`;
+    const more = others.length === 0 ? '' : `, like ${countText(others.length, 'other note')},`;
     return `${first!}${more} ${notice}`;
   });
 }

@@ -131,7 +131,7 @@ function* timelinePictures(
   return {
     omissions: [
       ...omissions.map((text) => (text.endsWith('.') ? text : `${text}.`)),
-      excessLanes > 0 ? `Not drawn: ${countText(excessLanes, 'lane')}.` : '',
+      excessLanes > 0 ? `Not drawn: ${countText(excessLanes, 'lifeline')}.` : '',
     ],
     timeline: { widthPx, heightPx, steps },
   };

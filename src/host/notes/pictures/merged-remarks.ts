@@ -18,8 +18,9 @@ export async function repairMergedRemarks(illustrated: Illustrated): Promise<Ill
 
 async function removeCopies(illustrated: Illustrated): Promise<Illustrated> {
   const copies = illustrated.places.flatMap(copiesIn);
-  const question = `Remove ${countText(copies.length, 'repeated remark')}?`;
-  if (!(await confirm(copies, question, 'The diagram has an identical remark above.', 'Remove'))) return illustrated;
+  const question = `Remove ${countText(copies.length, 'repeated note')}?`;
+  if (!(await confirm(copies, question, 'The diagram has an identical inserted note above.', 'Remove')))
+    return illustrated;
   const draft = new DocumentDraft(illustrated.markdown);
   for (const copy of copies) draft.remove(copy);
   await applyDraft(illustrated, draft);
@@ -29,7 +30,7 @@ async function removeCopies(illustrated: Illustrated): Promise<Illustrated> {
 async function moveStrays(illustrated: Illustrated): Promise<Illustrated> {
   const { document, markdown, places } = illustrated;
   const strays = places.flatMap(straysIn);
-  const question = `Move ${countText(strays.length, 'remark')} to the right diagram?`;
+  const question = `Move ${countText(strays.length, 'inserted note')} to the right diagram?`;
   if (!(await confirm(strays, question, 'The picture above shows another run.', 'Move'))) return illustrated;
   const draft = new DocumentDraft(markdown);
   for (const place of places) {

@@ -59,7 +59,7 @@ interface Refresh extends Sources {
 
 const OMITTED_TEXT = /\(text \d+\)/;
 const OMITTED_NOTICE =
-  'An older picture now omits the recorded texts that it masked or shortened. To quote them, insert it again.';
+  'An older picture now omits the recorded texts that it masked or shortened. To include them, insert it again.';
 
 /**
  * Reviews the notes, and redraws the inserted diagrams of a file or of the active editor. Resolves to the number of
@@ -211,7 +211,8 @@ async function refreshPicture(
   for (const [k, remark] of place.remarks.entries()) {
     const { letter, event, isUnconfirmed } = content.marks[k]!;
     if (letter === undefined || remark.isDamaged) continue;
-    if (letter !== remark.letter) notices.add(`Remark ${remark.letter} at line ${remark.line + 1} is now ${letter}.`);
+    if (letter !== remark.letter)
+      notices.add(`Inserted note ${remark.letter} at line ${remark.line + 1} is now ${letter}.`);
     if (event < 0 || !drawn.includes(letter)) warnings.add(missingEventWarning({ ...remark, letter, isUnconfirmed }));
   }
 }
@@ -221,7 +222,7 @@ function remarkWarnings({ remarks, places }: Illustrated): string[] {
   const orphans = remarks.filter((remark) => remark.comment && remark.letter && !placed.has(remark));
   return [
     ...damageWarnings(remarks),
-    ...orphans.map(({ letter, line }) => `Remark ${letter} at line ${line + 1} has no diagram in this file.`),
+    ...orphans.map(({ letter, line }) => `Inserted note ${letter} at line ${line + 1} has no diagram in this file.`),
   ];
 }
 
@@ -231,9 +232,9 @@ function report({ choice, added, refreshed, inserted, skipped, notices, warnings
   const newRemarks = added.reduce((sum, count) => sum + count, inserted.length - replaced);
   const removed = choice.selected.filter((each) => 'remark' in each).length;
   if (added.length > 0) summary.push(`Added ${countText(added.length, 'diagram')}.`);
-  if (newRemarks > 0) summary.push(`Inserted ${countText(newRemarks, 'remark')}.`);
-  if (removed > 0) summary.push(`Removed ${countText(removed, 'remark')}.`);
-  if (replaced > 0) summary.push(`Replaced ${countText(replaced, 'remark')}.`);
+  if (newRemarks > 0) summary.push(`Inserted ${countText(newRemarks, 'note')}.`);
+  if (removed > 0) summary.push(`Removed ${countText(removed, 'inserted note')}.`);
+  if (replaced > 0) summary.push(`Replaced ${countText(replaced, 'inserted note')}.`);
   if (skipped.size > 0) summary.push(`Skipped ${skipped.size}: ${[...skipped].slice(0, 3).join('; ')}.`);
   const delimiters = delimiterWarnings(inserted.map(({ remark }) => remark));
   const text = remarksText([...warnings, ...notices], [...summary, ...delimiters]);

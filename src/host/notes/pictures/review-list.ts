@@ -75,8 +75,8 @@ function buttonOf(isDeclined: boolean): QuickInputButton {
 }
 
 function declinedText({ kind }: Difference): string {
-  if (kind === 'private') return 'Not offered again. The remark stays, and exports include it';
-  return kind === 'gone' ? 'Not offered again. The remark stays' : 'Not offered again, unless the note changes';
+  if (kind === 'private') return 'Not offered again. The inserted note stays, and exports include it';
+  return kind === 'gone' ? 'Not offered again. The inserted note stays' : 'Not offered again, unless the note changes';
 }
 
 /** The label has the whole width for the text, and the detail starts with the action. */
@@ -87,8 +87,8 @@ function textsOf(difference: Difference, title: string | undefined): { label: st
     return { label: `${author}: ${quoted(text)}`, detail: `Insert with the diagram “${title ?? ''}”` };
   }
   const { author = UNSIGNED, words, line } = difference.remark;
-  const reason = difference.kind === 'gone' ? 'its note is gone' : 'its note is private, so exports omit it';
-  return { label: `${author}: ${quoted(words)}`, detail: `Remove the remark at line ${line + 1}: ${reason}` };
+  const reason = difference.kind === 'gone' ? 'its original is gone' : 'its original is private, so exports omit it';
+  return { label: `${author}: ${quoted(words)}`, detail: `Remove the inserted note at line ${line + 1}: ${reason}` };
 }
 
 function noteTexts({ status }: NoteDifference, title: string | undefined): { label: string; detail: string } {

@@ -16,7 +16,7 @@ type Source = Pick<DrawnRun, 'source' | 'uri'>;
 export type Action = 'Insert' | 'Refresh';
 
 const CONSEQUENCES = {
-  scenario: 'The inserted diagram shows the title, the notes and the verdict of the scenario.',
+  scenario: 'The inserted diagram shows the title, the notes and the result of the scenario.',
   recording: 'The inserted diagram shows the names, the labels and the findings of the recording, but not its path.',
 };
 

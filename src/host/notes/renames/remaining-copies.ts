@@ -85,8 +85,8 @@ function ask(documents: readonly SharedDocument[]): Thenable<string | undefined>
     rows.length <= MAX_LISTED_COPIES
       ? rows
       : documents.map(({ name, copies }) => `${name}, lines ${copies.map(({ line }) => line + 1).join(', ')}`);
-  const detail = `A remark is a copy of a note. It stays public although its note is now private.\n\n${listed.join('\n')}`;
-  const question = `Also remove ${countText(rows.length, 'remark')} from ${namesOf(documents)}?`;
+  const detail = `An inserted note is a copy. It stays public although its original is now private.\n\n${listed.join('\n')}`;
+  const question = `Also remove ${countText(rows.length, 'inserted note')} from ${namesOf(documents)}?`;
   return window.showWarningMessage(question, { modal: true, detail }, REMOVE, KEEP);
 }
 
@@ -99,7 +99,8 @@ async function edit({ uri, copies }: SharedDocument, removes: boolean): Promise<
     before = markdown;
     // The document can change while the question is open.
     const current = remarksIn(markdown).filter(isConfirmed);
-    if (current.length < copies.length) return { ok: false, message: 'its remarks have changed in the meantime' };
+    if (current.length < copies.length)
+      return { ok: false, message: 'its inserted notes have changed in the meantime' };
     const draft = removes ? withoutCopies(markdown, current) : withDecisionToKeep(markdown, current);
     return { ok: true, edit: editBetween(markdown, draft.textWithOwnLineEndings()) };
   });
@@ -126,7 +127,7 @@ function withDecisionToKeep(markdown: string, copies: readonly InsertedRemark[])
 
 function removalText(documents: readonly SharedDocument[]): string {
   const count = documents.reduce((sum, { copies }) => sum + copies.length, 0);
-  return `Removed ${countText(count, 'remark')} from ${namesOf(documents)}.`;
+  return `Removed ${countText(count, 'inserted note')} from ${namesOf(documents)}.`;
 }
 
 function namesOf(documents: readonly SharedDocument[]): string {
