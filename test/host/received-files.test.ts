@@ -1,5 +1,5 @@
 // @module-tag slow
-/** A received trace has all recorded values, so it reaches the workspace only for a note, and then privately. */
+/** A received trace has all recorded values, so it reaches the workspace only on request, and then privately. */
 import { expect, test } from 'vitest';
 import { fileOf } from '../formats/together-spans';
 import { Sharer } from './share-window';
@@ -36,6 +36,18 @@ test.each([
   await sharer.club.run('addNote');
   expect(newFiles(sharer, before)).toEqual([`${folder}/.gitignore`, `${folder}/request.otlp.jsonl`]);
   expect(sharer.club.textOf(`${folder}/.gitignore`)).toBe('*\n');
+});
+
+test('Save Received Traces proposes an unused file in a folder that Git ignores', async () => {
+  const sharer = await received();
+  const before = new Map(sharer.window.disk.files);
+  await sharer.club.run('saveReceived');
+  await sharer.club.run('saveReceived');
+  expect(newFiles(sharer, before)).toEqual([
+    'private/.gitignore',
+    'private/received.otlp.jsonl',
+    'private/received-2.otlp.jsonl',
+  ]);
 });
 
 test('a note saves the trace in the place that the user chooses instead', async () => {

@@ -50,6 +50,10 @@ vi.mock('vscode', async () => {
 // The user cancels each dialog, so nothing is exported.
 vi.mock('../../src/host/compare/compare-sides', () => ({ isScenario: undefined, openSide: undefined }));
 vi.mock('../../src/host/documents/notes-files', () => ({ orphanWarnings: undefined }));
+vi.mock('../../src/host/documents/private-folder', () => ({
+  ensureIgnored: undefined,
+  privateVariantFolder: async () => undefined,
+}));
 vi.mock('../../src/host/export/publication', () => ({
   keyOf: undefined,
   openPublication: undefined,
@@ -150,7 +154,6 @@ test.each([
   [['a.mmd'], 'a-2.mmd', savePicture('mermaid')],
   [['a.svg'], 'a-2.svg', savePicture('svg')],
   [['index.html'], 'index-2.html', () => exportPlayer(host, Uri.file('/club/index.md'), undefined)],
-  [['received.otlp.jsonl'], 'received-2.otlp.jsonl', () => saveReceived(host, { spans: 1, logs: 0 } as LiveFeed)],
 ])('beside %j, an export proposes %s', async (existing, expected, save) => {
   const files = existing.map((name) => `/club/${name}`);
   expect(await proposedBy(save, undefined, files)).toBe(`file:///club/${expected}`);

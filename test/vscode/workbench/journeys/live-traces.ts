@@ -89,7 +89,7 @@ async function saveAndAnnotate(workbench: Workbench): Promise<void> {
   const { page, folder } = workbench;
   await statusBarItem(page, /\d+: \d+ spans/).click();
   await quickPickItem(page, 'Save the Diagram…').click();
-  await acceptSaveDialog(page, /received\.trace\.jsonl$/);
+  await acceptSaveDialog(page, /private.received\.trace\.jsonl$/);
   await activeTab(page, 'received.trace.jsonl').waitFor();
   // The live view, which lists its traces in a banner, stays visible for a moment after the tab has changed.
   const view = await workbench.webview('body:not(:has(.banner.executions)) .diagram path.mark');
@@ -98,7 +98,7 @@ async function saveAndAnnotate(workbench: Workbench): Promise<void> {
     .poll(() => view.getByRole('note').allInnerTexts())
     .toContainEqual(expect.stringContaining('Here the shop had charged already.'));
   await workbench.screenshot('live-saved');
-  const saved = (): string[] => readdirSync(folder).filter((name) => name.startsWith('received.'));
+  const saved = (): string[] => readdirSync(join(folder, 'private')).filter((name) => name.startsWith('received.'));
   await expect.poll(() => saved().sort()).toEqual(['received.notes.md', 'received.trace.jsonl']);
 }
 
@@ -110,10 +110,10 @@ async function selectAndSaveAll(workbench: Workbench): Promise<void> {
   const view = await workbench.webview('.banner.executions');
   await expect.poll(() => view.locator('#execution option:checked').innerText()).toContain('response lost');
   await workbench.command('Faultline: Save Received Traces');
-  await acceptSaveDialog(page, /received\.otlp\.jsonl$/);
+  await acceptSaveDialog(page, /private.received\.otlp\.jsonl$/);
   await activeTab(page, 'received.otlp.jsonl').waitFor();
   // The file has all three orders, although the diagram showed one.
-  expect(new Set(workbench.readFile('received.otlp.jsonl').match(/"traceId":"\w+"/g)).size).toBe(3);
+  expect(new Set(workbench.readFile('private/received.otlp.jsonl').match(/"traceId":"\w+"/g)).size).toBe(3);
   await workbench.execute('faultline.clearReceived');
   await statusBarItem(page, /\d+: 0 spans/).waitFor();
 }
