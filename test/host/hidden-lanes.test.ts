@@ -63,8 +63,7 @@ test.each<[string, string, Page['scene']]>([
     expect.soft(text, entry).toMatch(/^(?=[^]*shop)(?=[^]*Shown note)/);
   }
   for (const entry of ['exportPicture', 'copyMermaid', 'insertRecording']) {
-    // The list of an insertion has offered the note on the lane.
-    const text = (await sharer.share(entry)).text.replace(/.*[Ll]ane unseen.*/g, '');
+    const { text } = await sharer.share(entry);
     expect.soft([text.includes('shop'), text.match(/.{0,30}unseen.{0,30}/g)], entry).toEqual([true, null]);
   }
   const { run, html } = (await sharer.share('present')).deck!.pages[0]!;

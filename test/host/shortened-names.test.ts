@@ -66,3 +66,12 @@ test('neither a note on a message nor its remark has the name of its recipient',
   const { text } = await sharer.share('insertRecording');
   expect([marksIn(text), text.includes('Too late')]).toEqual([[], true]);
 });
+
+test('a note on a lane has the shortened name of that lane in each output', async () => {
+  const sharer = await opened();
+  await sharer.club.run('addNoteToLane', { node: ANNA, event: 0, text: 'Too late' });
+  for (const entry of ['present', 'exportNotes', 'insertRecording']) {
+    const { text } = await sharer.share(entry);
+    expect.soft([marksIn(text), text.includes('Too late')], entry).toEqual([[], true]);
+  }
+});

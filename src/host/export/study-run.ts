@@ -71,7 +71,9 @@ export async function studyRun(
   const isInFocus = focusTest(trace, focusSpan);
   const isShown = (event: number): boolean => isInFocus(event) && (event < 0 || !isOnHiddenLane(trace, event));
   const published = withoutOtherParts(await publishedNotes(publication, uri, run), run.trace);
-  const pinned = sharedNotes(notesOnShownLanes(published, recording), trace).filter(({ event }) => isShown(event));
+  const pinned = sharedNotes(notesOnShownLanes(published, recording), run.trace, trace).filter(({ event }) =>
+    isShown(event),
+  );
   publication.include(
     await keyOf(uri),
     run.notes.flatMap(({ author }) => author ?? []),

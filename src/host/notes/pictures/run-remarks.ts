@@ -6,6 +6,7 @@ import type { Remark } from '../../../notes/remarks/remark';
 import { isSameAuthor } from '../../../notes/user/notes-name';
 import { pinReaderNotes, stepCaptions } from '../../../player/workspace/reader-notes';
 import type { PinnedNote } from '../../../rpc/messages';
+import { hiddenLaneIds } from '../../../sharing/hidden-lanes';
 import { relationTo, withoutOtherParts } from '../../../trace/file-parts';
 import { explainedOf } from '../../../trace/span-report/explained';
 import { shownEventCaption } from '../../../trace/story/shown-caption';
@@ -38,7 +39,7 @@ export async function remarksOn(run: DrawnRun, equalVariants: readonly Uri[] = [
     .filter(({ isOwn, isPrivate }) => isOwn || !isPrivate);
   if (offered.length === 0) return [];
   const describe = createDescriber(run, pinned);
-  return sharedNotes(offered, trace)
+  return sharedNotes(offered, trace, run.shared)
     .toSorted((a, b) => a.event - b.event || (a.date ?? '').localeCompare(b.date ?? '', 'en'))
     .map((note) => ({ ...note, text: note.text!, address: addressOf(trace, note), ...describe(note) }));
 }
@@ -57,7 +58,10 @@ function createDescriber(
       : undefined;
   const captions = stepCaptions(trace, notes);
   return ({ event, until = event, lane, was }) => {
-    if (lane !== undefined) return { location: `lane ${lane}`, description: `lane ${lane}` };
+    if (lane !== undefined) {
+      const location = hiddenLaneIds(shared).includes(lane) ? lane : `lane ${lane}`;
+      return { location, description: location };
+    }
     if (event < 0) return { location: 'whole run', description: was };
     const caption = quotedCaption(steps === undefined ? shownEventCaption(shared, event) : captions(event));
     if (steps === undefined) return { location: caption, description: `at ${caption}` };
