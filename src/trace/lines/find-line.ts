@@ -4,7 +4,15 @@ import type { Alignment, Candidate } from './alignment';
 import { isInExchange } from './exchange';
 import type { LineId, LoggedTimes } from './line-id';
 import type { LineTable } from './line-table';
-import { hashOfOutline, hashOfShapes, indicesOf, outlineOf, shortLinesOf, undecodedLinesOf } from './short-lines';
+import {
+  hashOfOutline,
+  hashOfShapes,
+  indicesOf,
+  outlineOf,
+  shortLinesOf,
+  undecodedLinesOf,
+  withoutCollisions,
+} from './short-lines';
 import type { Lines } from './short-lines';
 
 export interface FoundLine {
@@ -48,6 +56,15 @@ function byContent(lines: Lines, id: LineId, mayRotate: boolean): number | undef
   const outline = outlineOf(lines, id);
   const certain = byExchange(lines, id) ?? byOutline(lines, id, outline);
   if (certain !== undefined) return certain;
+  const line = byShortKeys(lines, id, outline, mayRotate);
+  // Different lines can have one short key. The result must also hold without the evidence of such lines.
+  const distinct = line === undefined ? undefined : withoutCollisions(lines, id);
+  return distinct === undefined || byShortKeys(distinct, id, outlineOf(distinct, id), mayRotate) === line
+    ? line
+    : undefined;
+}
+
+function byShortKeys(lines: Lines, id: LineId, outline: readonly number[], mayRotate: boolean): number | undefined {
   const alignment = align(lines, id, outline);
   if (isAboveEdit(lines, id, alignment, mayRotate)) return id.position;
   if (!mayRotate && isRewordedInPlace(lines, id)) return id.position;

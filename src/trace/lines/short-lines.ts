@@ -82,6 +82,16 @@ export function outlineOf({ shortKeys, keys }: Lines, { key, before, after }: Pa
   return outline;
 }
 
+/** Removes each short key of a passage that different lines have. Returns undefined if there is no such key. */
+export function withoutCollisions(lines: Lines, { before, after }: Passage): Lines | undefined {
+  const { keys, shortKeys } = lines;
+  const colliding = [...before, ...after].filter((neighbour) =>
+    indicesOf(shortKeys, neighbour).some((line, _, [first]) => keys[line] !== keys[first!]),
+  );
+  if (colliding.length === 0) return undefined;
+  return { ...lines, shortKeys: shortKeys.map((key) => (colliding.includes(key) ? 0 : key)) };
+}
+
 export function hashOfOutline({ keys }: Lines, outline: readonly number[], omitted: number): number {
   const hash = outline.reduce((sum, line) => (line === omitted ? sum : extended(sum, keys[line]!)), 0);
   return shortened(hash, long);
