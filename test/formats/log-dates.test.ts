@@ -26,6 +26,11 @@ function numeric(first: 'day' | 'month', separator: string, digits: (value: numb
 }
 
 const [dayFirst, monthFirst] = [numeric('day', '/'), numeric('month', '/')];
+const withShortYear =
+  (spell: Spelling): Spelling =>
+  (date) =>
+    spell(date).replace(/20(?=\d\d )/, '');
+const klog: Spelling = (date) => `${pad(date.getUTCMonth() + 1)}${pad(date.getUTCDate())} ${clock(date)}`;
 const iso: Spelling = (date) => date.toISOString();
 const syslog: Spelling = (date) => `${monthName(date)} ${String(date.getUTCDate()).padStart(2)} ${clock(date)}`;
 const SPELLINGS: { readonly [example: string]: Spelling } = {
@@ -37,6 +42,10 @@ const SPELLINGS: { readonly [example: string]: Spelling } = {
   '03-25-2026': numeric('month', '-'),
   '25.03.2026': numeric('day', '.'),
   'Mar 25': syslog,
+  '25/03/26': withShortYear(dayFirst),
+  '3/25/26': withShortYear(numeric('month', '/', String)),
+  '25.03.26': withShortYear(numeric('day', '.')),
+  '26/03/25': (date) => `${date.toISOString().slice(2, 10).replaceAll('-', '/')} ${clock(date)}`,
 };
 
 const RULES = String.raw`rules: [{ match: 'now leader (?<term>\d+)', role: leader, term: $term }]`;
@@ -103,6 +112,8 @@ describe.for(Object.keys(LINES))('the reader %s', (format) => {
     [['03.04.2026', '04.04.2026'], []],
     [['04/04/2026', '05/05/2026'], []],
     [['04/12/2026', '13/04/2026', '04/14/2026'], [/Some dates have the day first, and others the month/]],
+    [['26/03/04', '26/03/05'], [/two digits\. They are read with the year first/]],
+    [['03/25/26', '03/26/26'], []],
     [['Feb 28', 'Mar  1'], [/February is assumed to have 28 days/]],
     [['Feb 29', 'Mar  1'], []],
     [['Dec 31', 'Jan  1'], []],
@@ -110,6 +121,33 @@ describe.for(Object.keys(LINES))('the reader %s', (format) => {
     const times = dates.map((date) => `${date} 10:00:00`);
     expect(dateNotes(read(format, times))).toEqual(notes.map((note) => expect.stringMatching(note)));
   });
+});
+
+test.for(['log', 'cluster-log'])('the reader %s keeps the gaps between the dates of klog', (format) => {
+  const offsets = [0, 5300, 3 * DAY_MS];
+  for (const day of ['2026-04-03', '2026-12-31']) {
+    const times = offsets.map((offset) => `I${klog(new Date(Date.parse(day) + offset))}000       1 raft.go:88]`);
+    expect(offsetsMs(read(format, times)), times[0]).toEqual(offsets);
+  }
+});
+
+test.for(['10.1.2.12', 'v1.2.10', '1.2.10', 'node-1-2-26'])('%s before a time is no date', (word) => {
+  const { report } = openLogs({ 'n1.log': `${word} 10:00:00 now leader 1`, 'n2.log': '10:00:02 now leader 2' }, RULES);
+  expect(report.findings).toMatchObject([{ when: '10:00:02.000', us: 2e6 }]);
+});
+
+test.for([
+  [
+    'oldest',
+    ['02/03/2026 10:00:00', '01/06/2026 10:00:00'],
+    91,
+    /day first, because a log would otherwise run backwards/,
+  ],
+  ['newest', ['02/03/2026 11:00:00', '02/03/2026 10:00:00', '01/06/2026 11:00:00'], -28, /month first, because that/],
+] as const)('a sparse log with its %s line first keeps its direction', ([, times, days, note]) => {
+  const parsed = parseMs(times);
+  expect(parsed.at(-1)! - parsed[0]!).toBe(days * DAY_MS);
+  expect(calendarOfTimes(times, (time) => time).notes).toEqual([expect.stringMatching(note)]);
 });
 
 test('a single ambiguous day gets a note only if the output shows its date', () => {

@@ -3,6 +3,7 @@
  * kubectl adds to every line of a program's output, and the logger prefix, which the program's logging library adds to
  * the first line of a record.
  */
+import { SHORT_DATE } from './short-years';
 
 export interface OutputLine {
   /** 1-based line number in the file. */
@@ -105,13 +106,13 @@ export function hasComposePrefixes(text: string): boolean {
 }
 
 const DATE =
-  String.raw`\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[-/.]\d\d?[-/.]\d{4}` +
+  String.raw`\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[-/.]\d\d?[-/.]\d{4}|${SHORT_DATE}` +
   String.raw`|\d\d?[/ -][A-Z][a-z]{2}[/ -]\d{4}|[A-Z][a-z]{2} {1,2}\d\d?`;
 const TIME_OF_DAY = String.raw`\d\d?:\d\d:\d\d(?:[.,]\d+)?(?: ?[AP]M\b)?(?:Z| ?UTC\b| ?[+-]\d\d:?\d\d\b)?`;
 /** A date and time, a time of day, or a Unix time. */
 const TIME = new RegExp(String.raw`(?:(?:${DATE})[T ,:]{1,2})?${TIME_OF_DAY}|\d{10,19}(?:\.\d+)?(?![\w.])`, 'y');
 /** The header of glog and klog, with a thread id: `I0302 10:00:00.000100    7 `. */
-const GLOG = /[IWEF]\d{4} (\d\d:\d\d:\d\d\.\d+) +\d+ /y;
+const GLOG = /[IWEF](\d{4} \d\d:\d\d:\d\d\.\d+) +\d+ /y;
 /** Python's default format: `INFO:name:`. */
 const PYTHON = /(?:DEBUG|INFO|WARNING|ERROR|CRITICAL):([\p{L}\d_][\p{L}\d_.-]*(?: \d+)?):/uy;
 const LEVEL = new RegExp(String.raw`(?:${LEVELS})(?=[\s:|\])]|$)`, 'y');

@@ -2,6 +2,7 @@
  * Parses log timestamps to integer nanoseconds. Does not use `Date`, whose result depends on the local time zone. A
  * time without a zone is treated as UTC.
  */
+import { SHORT_DATE, withFullYear } from './short-years';
 
 export interface Timestamps {
   /** Returns nanoseconds since an origin common to the whole log, or undefined if the text is not a time. */
@@ -29,7 +30,7 @@ export function createTimestamps(correction?: DateCorrection): Timestamps {
       }
       const seconds = /^(\d{1,15})\.(\d{1,9})\d*$/.exec(trimmed);
       if (seconds !== null) return BigInt(seconds[1]!) * SECOND + fractionNs(seconds[2]);
-      const time = parseDateTime(trimmed);
+      const time = parseDateTime(withProvisionalYear(trimmed));
       if (time === undefined) return undefined;
       if (time.dated) {
         const date = correction && partialDateOf(trimmed);
@@ -43,7 +44,12 @@ export function createTimestamps(correction?: DateCorrection): Timestamps {
   };
 }
 
-/** Returns the date of a time if it lacks the year or the order of day and month. log-calendar.ts decides its day. */
+/** Expands a year of two digits, in any position that its date allows. */
+export function withProvisionalYear(time: string): string {
+  return time.replace(LEADING_SHORT_DATE, (date) => withFullYear(date, 'last'));
+}
+
+/** Returns the date of a time if it lacks the year, the century or the order of day and month. log-calendar.ts decides its day. */
 export function partialDateOf(time: string): string | undefined {
   return PARTIAL_DATE.exec(time)?.[1];
 }
@@ -89,12 +95,16 @@ const MONTH_FIRST = /^(0?\d|1[0-2])\/(\d{1,2})\/(\d{4}):?/;
 const DAY_FIRST = /^(\d{1,2})[./ -](\d{1,2}|[A-Z][a-z]{2})[./ -](\d{4}):?/;
 /** `Mar  2` as syslog writes it, or `02 Mar` as Redis 4 does: without a year. */
 const NO_YEAR = /^(?:([A-Z][a-z]{2}) {1,2}(\d{1,2})|(\d{1,2}) ([A-Z][a-z]{2}))/;
+/** `0302` as glog and klog write it, after the letter of the level. */
+export const GLOG_DATE = String.raw`(?:0[1-9]|1[0-2])[0-3]\d(?= \d\d:)`;
+const MONTH_AND_DAY = new RegExp(`^${GLOG_DATE}`);
+const LEADING_SHORT_DATE = new RegExp(`^${SHORT_DATE}`);
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const MONTH = `(?:${MONTHS.join('|')})`;
 /** One of the first two numbers must be a month. */
 const NUMERIC_DATE = String.raw`(?:(?:0?\d|1[0-2])[-./]\d\d?|\d\d[-./](?:0?\d|1[0-2]))[-./]\d{4}`;
 const PARTIAL_DATE = new RegExp(
-  String.raw`^\s*(${NUMERIC_DATE}|(?:${MONTH} {1,2}\d\d?|\d\d? ${MONTH})(?![-./ ]?\d{4}))(?!\d)`,
+  String.raw`^\s*(${NUMERIC_DATE}|${SHORT_DATE}|${GLOG_DATE}|(?:${MONTH} {1,2}\d\d?|\d\d? ${MONTH})(?![-./ ]?\d{4}))(?!\d)`,
 );
 /** The provisional year of a date without one. It must be a leap year. */
 export const DEFAULT_YEAR = 2004;
@@ -113,6 +123,9 @@ export function parseDateTime(text: string): { readonly ns: bigint; readonly dat
   } else if (month !== null) {
     days = daysOf(Number(month[3]), Number(month[1]), Number(month[2]));
     rest = text.slice(month[0].length);
+  } else if (MONTH_AND_DAY.test(text)) {
+    days = daysOf(DEFAULT_YEAR, Number(text.slice(0, 2)), Number(text.slice(2, 4)));
+    rest = text.slice(4);
   } else {
     const day = DAY_FIRST.exec(text);
     const short = day === null ? NO_YEAR.exec(text) : null;

@@ -151,7 +151,11 @@ function* addFieldLog(text: string, context: ReadContext): Generator<void, void>
       : addTextLog(unwrapped(lines), context);
   }
 
-  const calendar = calendarOfTimes(lines, ({ time }) => time);
+  const calendar = calendarOfTimes(
+    lines,
+    ({ time }) => time,
+    ({ writer }) => mainName(writer),
+  );
   for (const note of calendar.notes) context.note(note);
   const parseTime = createMicrosecondParser(calendar);
   const untimed: number[] = [];

@@ -2,7 +2,8 @@
 import { memoize } from '../../base/structures/memoize';
 import { splitLoggerPrefix } from '../io/line-prefix';
 import { calendarOfTimes } from '../io/log-calendar';
-import { DAY_US, createMicrosecondParser, partialDateOf } from '../io/timestamps';
+import { SHORT_DATE } from '../io/short-years';
+import { DAY_US, GLOG_DATE, createMicrosecondParser, partialDateOf } from '../io/timestamps';
 
 export interface LineTime {
   /** Microseconds since 1970, or since an arbitrary origin if the time has no date. */
@@ -35,7 +36,7 @@ export const AMBIGUOUS_ZONES: ReadonlyMap<string, string> = new Map([
 
 const MONTH = '(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)';
 const DATE =
-  String.raw`\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[-/.]\d\d?[-/.]\d{4}` +
+  String.raw`\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[-/.]\d\d?[-/.]\d{4}|${SHORT_DATE}|(?<=\b[IWEF])${GLOG_DATE}` +
   String.raw`|\d\d?[/ -]${MONTH}[/ -]\d{4}|${MONTH} {1,2}\d\d?|\d\d? ${MONTH}`;
 const DATE_TIME = new RegExp(
   String.raw`(?<![\d:])((?:(?:${DATE})[T ,:]{1,2})?\d\d?:\d\d:\d\d(?:[.,](\d+))?(?: ?[AP]M\b)?)` +

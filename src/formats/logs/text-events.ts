@@ -41,7 +41,7 @@ interface ParsedLine {
 const SLICE = 2000;
 const NO_BODY = {};
 /** A word or a program name before the time: `n1 10:00:00`, `raft2026/03/02 09:00:00`. */
-const BEFORE_TIME = /^(?:(\S{1,40}?):? +|\D{1,12}?)(?=\[?(?:\d{4}[-/]\d\d[-/]|\d\d:\d\d:\d\d))/;
+const BEFORE_TIME = /^(?:(\S{1,40}?):? +|\D{1,12}?)(?=\[?(?:\d{4}[-/]\d\d[-/]|\d\d[-/.]\d\d[-/.]\d\d |\d\d:\d\d:\d\d))/;
 /** Milliseconds since the start, as the loggers of many courses print them. */
 const ELAPSED = /^\[?(\d{5,9})\]?\s+/;
 const CONTINUATION = /^(?:\s|Traceback |Caused by:|goroutine \d|[\w.]+(?:Error|Exception)\b)/;
@@ -58,7 +58,11 @@ export function* textEvents(lines: Iterable<LogLine>, accounting: Reporter): Gen
     names.addWriter(writer, instanceOf(signatures[n]!.self === undefined ? source : undefined));
     if (source !== undefined) owners.set(source, owners.has(source) && owners.get(source) !== writer ? null : writer);
   }
-  const calendar = calendarOfTimes(parsed, ({ time }) => time);
+  const calendar = calendarOfTimes(
+    parsed,
+    ({ time }) => time,
+    ({ source }) => source,
+  );
   const parseTime = createMicrosecondParser(calendar);
   const events: RawEvent[] = [];
   let anonymous = 0;
