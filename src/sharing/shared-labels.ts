@@ -52,8 +52,8 @@ export function analyzedLabels(
   return listed(labels, list);
 }
 
-/** For a trace without an analysis, such as a saved one. */
-export function savedLabels(trace: Trace, list: NameList): SharedLabels {
+/** For a trace without an analysis, such as a saved one. A label in `generalLabels` gets the short form of its value. */
+export function savedLabels(trace: Trace, list: NameList, generalLabels?: ReadonlyMap<string, string>): SharedLabels {
   const routes = new Set<string | undefined>();
   for (let event = 0; event < trace.length; event++)
     if (trace.kind[event] === KIND.begin)
@@ -66,7 +66,9 @@ export function savedLabels(trace: Trace, list: NameList): SharedLabels {
     const facts =
       sourceFormat(trace.header) === 'har' ? HTTP_CALL : recordedFacts({ attributes: savedAttributesAt(trace, event) });
     routes.add(facts.http?.route);
-    return spanNameForms(label, facts, isRoute);
+    const general = generalLabels?.get(label);
+    const forms = spanNameForms(general ?? label, facts, isRoute);
+    return general === undefined ? forms : { whole: label, short: forms.short };
   });
   return listed(numberedStatements(trace.labels, labels), list);
 }
