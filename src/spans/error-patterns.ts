@@ -65,15 +65,42 @@ export const OWN_TIMEOUT = /time[d_ ]*-?out/i;
 /** Java cancels a task by interrupting its thread. */
 const THREAD_INTERRUPTED = /InterruptedException|request was interrupted/i;
 
+/** The exception types with which Python, Java, Kotlin, .NET and JavaScript cancel a task. */
+export const CANCELLATION_TYPE =
+  /(?:^|[.$])(?:Cancell?edError|(?:Job)?CancellationException|(?:Operation|Task)CanceledException|AbortError)$/;
+
+/**
+ * The forms in which runtimes and libraries report a cancellation. The word alone proves none, because an application
+ * uses it too, as in “the order is cancelled”.
+ */
+const CANCELLATION = anyOf(
+  /\b(?:Cancell?edError|(?:Job|Timeout)?Cancell?ation(?:Exception|Error)|ERR_(?:HTTP2_STREAM_)?CANCEL(?:L?ED)?)\b/i,
+  /(?:\b(?:context|operation|task|job|future|request|call|rpc|stream|query)|coroutine)[ _]?(?:was |has been |is )?cancell?ed/i,
+  /(?:^|:|\bcode = )[\s\d]*cancell?ed\s*(?:$|[:.]|desc\b|on client|due to)|cancell?ed by (?:the )?(?:client|caller)/i,
+  /canceling statement|\b(?:Status(?:Code)?\W{1,2}|error code |stream was reset: )CANCEL/i,
+);
+
+/** Errors with which a client reports its own cancellation. An aborted connection or transaction is none. */
+export const CANCELLED = anyOf(
+  CANCELLATION,
+  /AbortError|ABORT_ERR|ERR_ABORTED|(?:operation|request) (?:was )?aborted/i,
+  THREAD_INTERRUPTED,
+);
+
+/** The expired deadline of a request. An application has deadlines too, as in “the payment deadline has passed”. */
+const DEADLINE_EXCEEDED = /deadline[ _]?(?:was |has )?(?:exceeded|elapsed)/i;
+
 /** Errors of work that was interrupted because its caller or a sibling had given up. */
 export const INTERRUPTED = anyOf(
-  /cancel|abort|deadline|disconnect|client closed/i,
+  /abort|disconnect|client closed/i,
+  CANCELLATION,
+  DEADLINE_EXCEEDED,
   CONNECTION_LOST,
   THREAD_INTERRUPTED,
 );
 
 /** Errors that name the caller as the side that left, such as Tomcat's `ClientAbortException`. */
-export const CALLER_LEFT = /client[ _]?(?:closed|abort|disconnect)|deadline/i;
+export const CALLER_LEFT = anyOf(/client[ _]?(?:closed|abort|disconnect)/i, DEADLINE_EXCEEDED);
 
 /** Go's `driver.ErrSkip`: the driver did not send the statement, and `database/sql` prepares it instead. */
 export const DRIVER_SKIP = /driver: skip fast-path/i;
@@ -96,16 +123,6 @@ export const CONTENTLESS = /^(?:(?:an |internal |server |unknown )*error(?: occu
 
 /** Messages that an instrumentation or a library writes for any error. */
 export const GENERIC = anyOf(CONTENTLESS, /error of type .* occurred/);
-
-/** The exception types with which Python, Java, Kotlin, .NET and JavaScript cancel a task. */
-export const CANCELLATION_TYPE =
-  /(?:^|[.$])(?:Cancell?edError|(?:Job)?CancellationException|(?:Operation|Task)CanceledException|AbortError)$/;
-
-/** Errors with which a client reports its own cancellation. An aborted connection or transaction is none. */
-export const CANCELLED = anyOf(
-  /cancel|AbortError|ABORT_ERR|ERR_ABORTED|(?:operation|request) (?:was )?aborted/i,
-  THREAD_INTERRUPTED,
-);
 
 /** The codes of operating systems, libraries, databases and gRPC. None can be a value of the user. */
 const ERROR_CODE = anyOf(

@@ -44,9 +44,29 @@ it.each([
   expect(quoted).toEqual([false, false, true, true]);
 });
 
-it.each(['context canceled', 'context deadline exceeded', 'ClientAbortException: Broken pipe'])(
-  '“%s” is a cancellation at any later time',
-  (message) => expect(isQuoted(abandoned(5000, message), message)).toBe(false),
+it.each([
+  'order 7 is already cancelled',
+  'cannot pay a cancelled order',
+  'OrderCancelledError',
+  'cancellation fee is missing',
+  'the payment deadline has passed',
+])('“%s” is an error of the application, and no cancellation', (message) =>
+  expect([1050, 5000].map((endMs) => isQuoted(abandoned(endMs, message), message))).toEqual([true, true]),
+);
+
+it.each([
+  'context canceled',
+  'context deadline exceeded',
+  'ClientAbortException: Broken pipe',
+  'canceled',
+  '1 CANCELLED: Cancelled on client',
+  'rpc error: code = Canceled desc = grpc: the client connection is closing',
+  'asyncio.exceptions.CancelledError',
+  'System.OperationCanceledException',
+  'StandaloneCoroutine was cancelled',
+  'canceling statement due to user request',
+])('“%s” is a cancellation at any later time', (message) =>
+  expect(isQuoted(abandoned(5000, message), message)).toBe(false),
 );
 
 it('a connection that is lost when a nearer caller leaves is a cancellation', () => {
