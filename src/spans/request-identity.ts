@@ -6,6 +6,7 @@ import { factsOf } from './facts/read-facts';
 import type { Process, Span } from './span';
 
 const MAX_URL_CHARS = 2_000;
+const DEFAULT_PORTS: Readonly<Record<string, string>> = { http: '80', https: '443' };
 
 /** `name` stands for the URL of a root that has none, such as a job. */
 export function requestIdentityOf(root: Span, name: string): RequestIdentity {
@@ -24,6 +25,18 @@ export function requestLineOf(span: Span): string | undefined {
   const target = `${path}${queryStringOf(span, url)}`;
   // The hash tells two long URLs with one start apart.
   return `${method} ${target.length <= MAX_URL_CHARS ? target : `${target.slice(0, MAX_URL_CHARS)}…${textHash(target, 0)}`}`;
+}
+
+/** Returns the URL of a server span as its client has it. The semantic conventions record only its parts. */
+export function servedUrlOf(span: Span): string | undefined {
+  const { attributes } = span;
+  const { path, url } = factsOf(span).http ?? {};
+  const host = textOf(attributes, 'http.host') ?? textOf(attributes, 'server.address');
+  if (path === undefined || host === undefined) return undefined;
+  const scheme = textOf(attributes, 'url.scheme') ?? textOf(attributes, 'http.scheme') ?? 'http';
+  const port = textOf(attributes, 'server.port');
+  const omitsPort = port === undefined || port === DEFAULT_PORTS[scheme] || /:\d+$/.test(host);
+  return `${scheme}://${host}${omitsPort ? '' : `:${port}`}${path}${queryStringOf(span, url)}`;
 }
 
 /** Python's `http.target` may lack the query string, which its URL has. */

@@ -1,7 +1,7 @@
 /** Searches a trace by its status, duration, services, span names, attributes, error messages and logs. */
 import { truncatedLine } from '../../base/wording/text';
 import { ownRecords } from '../../spans/batches/own-records';
-import { requestLineOf } from '../../spans/request-identity';
+import { requestLineOf, servedUrlOf } from '../../spans/request-identity';
 import type { Attributes, Log, Span } from '../../spans/span';
 import { errorText, logText } from '../../spans/span-error';
 import type { TraceSummary } from '../../trace/span-report/explanation';
@@ -57,9 +57,10 @@ export function searchTextOf(summary: TraceSummary, shown: readonly Span[], show
   };
   for (const span of spans) {
     for (const text of [span.process.service, span.name, span.message, errorText(span)]) texts.add(text ?? '');
-    // An SDK may record the path and the query string separately.
+    // An SDK may record the host, the path and the query string separately.
     if (span.kind === 'server') texts.add(requestLineOf(span) ?? '');
     addFields(span.attributes);
+    if (span.kind === 'server') texts.add(servedUrlOf(span) ?? '');
   }
   for (const note of [...spans.flatMap(({ notes, errorRecords = [] }) => [...notes, ...errorRecords]), ...logs]) {
     texts.add(note.text).add(logText(note));
