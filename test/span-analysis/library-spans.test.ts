@@ -157,13 +157,18 @@ describe('Micrometer’s gRPC', () => {
     expect(textsOf(span('root', 0, 100), exchange('a', 1, 'NOT_FOUND'))).toEqual([]));
 });
 
+const MAY_DIFFER = [
+  expect.stringMatching(/ 6 times, .* The spans omit the tables, so these may be different queries\.$/),
+];
+const REPEATED = [expect.stringMatching(/ 6 times, sequentially: [\d.]+ ms\.$/)];
+
 it.each([
-  ['SELECT COUNT(*)\nFROM ? AS ?', 0],
-  ['SELECT EXISTS (SELECT 1 FROM ? AS ? WHERE ?.? = @id)', 0],
-  ['UPDATE ? SET ? = @p0 WHERE ? = @p1 RETURNING 1', 0],
-  ['INSERT INTO ? (?) VALUES (@p0)', 0],
-  ['SELECT COUNT(*) FROM "Orders" AS "o"', 1],
-  ['SELECT extract(year FROM ?)', 1],
-])('six statements %j, whose tables a sanitizer may hide, have %i findings', (query, count) =>
-  expect(textsOf(span('root', 0, 100), plain(...Array<string>(6).fill(query)))).toHaveLength(count),
+  ['SELECT COUNT(*)\nFROM ? AS ?', []],
+  ['SELECT EXISTS (SELECT 1 FROM ? AS ? WHERE ?.? = @id)', MAY_DIFFER],
+  ['UPDATE ? SET ? = @p0 WHERE ? = @p1 RETURNING 1', MAY_DIFFER],
+  ['INSERT INTO ? (?) VALUES (@p0)', MAY_DIFFER],
+  ['SELECT COUNT(*) FROM "Orders" AS "o"', REPEATED],
+  ['SELECT extract(year FROM ?)', REPEATED],
+])('six statements %j, whose tables a sanitizer may hide', (query, findings) =>
+  expect(textsOf(span('root', 0, 100), plain(...Array<string>(6).fill(query)))).toEqual(findings),
 );

@@ -99,7 +99,7 @@ export function* annotationsOf(explanation: Explanation, bars: Bars): Generator<
             ? `outcome unknown: ${DOUBT_TEXT[finding.doubt]}`
             : finding.hasCommit === true
               ? 'committed'
-              : 'no span shows a rollback',
+              : 'no span shows its rollback',
         );
       case 'retry':
         return addAttempts(finding);

@@ -24,6 +24,7 @@ interface CoveredTime {
 
 export interface RepeatedCalls extends CoveredTime {
   readonly atOnce: number;
+  readonly mayDiffer: boolean;
 }
 
 /** The count is that of Sentry's detector for N+1 queries. */
@@ -34,6 +35,8 @@ const MIN_COVERED_SHARE = 0.1;
 const MANY_QUERIES = 10;
 /** The statements that accompany each query of a loop. */
 const SESSION_STATEMENT = /^(?:begin|start transaction|commit|rollback|savepoint|release|select \?;?$)/i;
+/** Statements without a key, such as `SELECT count(*) FROM ?`, are more likely to have different tables than to be a loop. */
+const TAKES_KEY = /\b(?:where|values)\b/i;
 /** Calls with this median pause are no loop. A timer of one second leaves slightly less between its calls. */
 const MIN_POLLING_PAUSE_NS = 0.9e9;
 /** A shorter wait for a pool may be a delay of the event loop. */
@@ -74,7 +77,9 @@ export function* repeatedCallsOf(graph: SpanGraph, { chains, chainOf }: Retries)
     const spans = calls.filter(
       (call) => !hasFlag(graph, call, SPAN_FLAG.besideStatement) && (chains[chainOf[call]!]?.[0] ?? call) === call,
     );
-    if (spans.length < MIN_REPEATED || isPolling(graph, spans) || hidesTables(graph, spans[0]!)) continue;
+    if (spans.length < MIN_REPEATED || isPolling(graph, spans)) continue;
+    const mayDiffer = hidesTables(graph, spans);
+    if (mayDiffer && !TAKES_KEY.test(graph.texts[graph.name[spans[0]!]!]!)) continue;
     const coveredNs = coveredTime(graph, calls);
     const isSlow = coveredNs > 0 && coveredNs >= requestNs(calls[0]!) * MIN_COVERED_SHARE;
     if (!isSlow && !areManyQueries(graph, spans)) continue;
@@ -82,7 +87,7 @@ export function* repeatedCallsOf(graph: SpanGraph, { chains, chainOf }: Retries)
       graph,
       calls.filter((call) => !hasFlag(graph, call, SPAN_FLAG.besideStatement)),
     );
-    if (2 * atOnce <= spans.length) repeated.push({ spans, coveredNs, atOnce });
+    if (2 * atOnce <= spans.length) repeated.push({ spans, coveredNs, atOnce, mayDiffer });
   }
   return repeated;
 
@@ -94,9 +99,10 @@ export function* repeatedCallsOf(graph: SpanGraph, { chains, chainOf }: Retries)
 }
 
 /** Statements that are equal without their tables may be different queries. */
-function hidesTables(graph: SpanGraph, call: number): boolean {
-  const { query, system = '' } = graph.facts[call]!.db ?? {};
-  return query !== undefined && readSql(graph.texts[graph.name[call]!]!, system).hidesTables;
+function hidesTables(graph: SpanGraph, calls: readonly number[]): boolean {
+  const { query, system = '' } = graph.facts[calls[0]!]!.db ?? {};
+  if (query === undefined || haveSameTable(graph, calls)) return false;
+  return readSql(graph.texts[graph.name[calls[0]!]!]!, system).hidesTables;
 }
 
 /** A timer can keep all its runs in one trace. The calls are in order of their start. */

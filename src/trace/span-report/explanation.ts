@@ -563,6 +563,8 @@ interface RepeatedFinding extends FindingBase {
   readonly kind: 'repeated';
   /** The maximum number of concurrent calls. */
   readonly atOnce: number;
+  /** Set if a sanitizer has replaced the tables of the statements. */
+  readonly mayDiffer?: true;
 }
 
 export type Finding =

@@ -265,7 +265,7 @@ export function findingPhrase(recorded: Finding): FindingPhrase {
       return {
         before: `${caller} calls `,
         subject: target,
-        after: ` ${times}, ${finding.atOnce > 1 ? `at most ${finding.atOnce} concurrently` : 'sequentially'}: ${duration}.`,
+        after: ` ${times}, ${finding.atOnce > 1 ? `at most ${finding.atOnce} concurrently` : 'sequentially'}: ${duration}.${finding.mayDiffer ? ' The spans omit the tables, so these may be different queries.' : ''}`,
       };
     case 'pool': {
       const connections = spans.length > 1 ? 'connections' : 'a connection';
@@ -509,7 +509,7 @@ function writePhrase({ service, names, request, doubt, hasCommit }: WriteFinding
     warning:
       hasCommit === true
         ? `${later.length === 0 ? 'The write was' : 'The writes were'} committed.`
-        : `No span shows a rollback${later.length === 0 ? ', so the write may remain' : ''}.`,
+        : `No span shows a rollback of ${later.length === 0 ? 'this write, so it may remain' : 'these writes'}.`,
   };
 }
 
