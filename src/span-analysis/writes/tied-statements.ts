@@ -46,10 +46,16 @@ export function withTiesResolved(graph: SpanGraph, queries: TimedQuery[]): Timed
       return pending[steps.find((step) => pending[step].length > 0) ?? 'work'].pop();
     };
     for (const unit of units.filter(isConnection)) add(unit);
-    for (let unit = takeNext(); unit !== undefined; unit = takeNext()) add(unit);
+    // A write beside a BEGIN may have preceded it, and committed by itself. A transaction that also ends here has it.
+    const isDoubtful = state === 'idle' && pending.begin.length > 0 && pending.end.length === 0;
+    for (let unit = takeNext(); unit !== undefined; unit = takeNext()) add(isDoubtful ? unit.map(withDoubt) : unit);
     for (const unit of units.filter(isLast)) add(unit);
   }
   return ordered;
+}
+
+function withDoubt(query: TimedQuery): TimedQuery {
+  return stepOf(query) === 'work' && query.response === 'ok' ? { ...query, mayBeOutside: true } : query;
 }
 
 function tiedUnits(queries: readonly TimedQuery[]): Unit[][] {

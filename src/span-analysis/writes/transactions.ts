@@ -10,6 +10,8 @@ export interface Query {
   readonly statement: Statement;
   /** `refused` includes a request that was not sent. An `unknown-error` may come from the database or from the driver. */
   readonly response: 'ok' | 'refused' | 'none' | 'unknown-error';
+  /** True if the times do not show whether the statement ran inside its transaction, or just outside it. */
+  readonly mayBeOutside?: true;
 }
 
 export interface TimedQuery extends Query {
@@ -55,7 +57,12 @@ export function keptWrites(queries: readonly Query[], assumedCommit: () => Query
     if (response === 'none') keep(inside, 'committed', 'no-commit-response');
     else if (response === 'unknown-error') keep(inside, 'committed', response);
     else if (response === 'ok') keep(inside, 'committed', hasFailure ? 'failed-statement' : undefined, isRecorded);
-    else keep(isRecorded ? afterSecondConnection(inside) : inside, 'aborted');
+    else {
+      const aborted = new Set(isRecorded ? afterSecondConnection(inside) : inside);
+      for (const query of inside)
+        if (query.mayBeOutside) keep([query], 'none', 'unknown-transaction');
+        else if (aborted.has(query)) keep([query], 'aborted');
+    }
     [pending, beforeBegin] = [[], undefined];
     savepoints.clear();
   };

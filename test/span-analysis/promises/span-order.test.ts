@@ -45,7 +45,7 @@ it('two roots with one start, and two traces with one start, have one order', ()
 
 describe('the writes of a failed request', () => {
   const COMMITTED = /completed INSERT a, .* The write was committed\./;
-  const REMAINS = /completed INSERT audit, /;
+  const REMAINS = /completed INSERT audit, .* No span shows a rollback of this write, so it may remain\./;
   const UNKNOWN = /sent INSERT a, .*no span shows whether a commit included it\. The write may remain\./;
 
   /** A statement is `text start duration`, in milliseconds. A lower-case word is an insert, which `!` makes fail. */
@@ -67,6 +67,10 @@ describe('the writes of a failed request', () => {
       'BEGIN 1 0.2, a 2 0.5, COMMIT 5 0.4, BEGIN 5 0.1, b 7 1, ROLLBACK 9 1',
       COMMITTED,
     ],
+    ['a write that may precede its BEGIN', 'a 5 0.2, BEGIN 5 0.3, b 7 1, ROLLBACK 9 1', UNKNOWN],
+    ['a write that may precede its BEGIN, and a commit', 'a 5 0.2, BEGIN 5 0.3, COMMIT 9 1', COMMITTED],
+    ['a write that is too slow to precede its BEGIN', 'BEGIN 5 0.3, a 5 1.2, ROLLBACK 9 1', undefined],
+    ['a write before a slow BEGIN', 'audit 5 0.2, BEGIN 5 1.3, b 7 1, ROLLBACK 9 1', REMAINS],
     ['a slow write after a rollback', 'BEGIN 1 0.2, a 2 0.5, ROLLBACK 5 0.2, audit 5 3', REMAINS],
     ['a fast write after a failed transaction', 'BEGIN 1 0.2, a! 2 0.5, ROLLBACK 5 0.4, audit 5 0.2', REMAINS],
     [
