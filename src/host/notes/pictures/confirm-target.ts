@@ -1,6 +1,7 @@
 /** Confirms the file, the heading, the notes and the quotations of each insertion in one list. No file changes before that. */
 import { workspace } from 'vscode';
 import type { TextDocument } from 'vscode';
+import { countText } from '../../../base/wording/count';
 import { truncatedLine } from '../../../base/wording/text';
 import type { RemarkStatus } from '../../../notes/remarks/remark-status';
 import type { Quotation } from '../../../sharing/quotations';
@@ -33,7 +34,7 @@ export interface Preview {
 export interface Proposal {
   readonly subject: Subject;
   readonly target: Target;
-  /** Set if a hover or an argument has named the target. The list then appears only if it has notes. */
+  /** Set if a hover or an argument has named the target. The list then appears only if the run has notes. */
   readonly isNamed?: boolean;
   previewAt(target: Target): Promise<Preview>;
 }
@@ -55,6 +56,7 @@ export async function confirmTarget(host: Host, proposal: Proposal): Promise<Con
     // Only a private document is offered the private notes.
     const isPrivate = await isPrivateFile(target.document.uri);
     const offered = preview?.notes.filter(({ remark }) => isPrivate || !remark.isPrivate) ?? [];
+    const omitted = (preview?.notes.length ?? 0) - offered.length;
     const privateKeys = new Set<string | undefined>(
       offered.flatMap(({ remark }) => (remark.isPrivate ? keyOfNote(remark) : [])),
     );
@@ -64,8 +66,8 @@ export async function confirmTarget(host: Host, proposal: Proposal): Promise<Con
       ...(privateKeys.has(row.key) && { description: 'private' }),
       picked: choices.get(row.key) ?? (row.picked === true && !privateKeys.has(row.key)),
     }));
-    const needsList = proposal.isNamed !== true || target !== proposal.target || rows.length > 0;
-    const placeholder = placeholderOf(offered.length > 0, texts.length > 0);
+    const needsList = proposal.isNamed !== true || target !== proposal.target || rows.length + omitted > 0;
+    const placeholder = omissionText(omitted) + placeholderOf(offered.length > 0, texts.length > 0);
     const result = needsList
       ? await showNoteList({ title: titleOf(target, preview), placeholder, rows, action: preview?.action ?? 'Insert' })
       : { isAccepted: true, selected: new Set<string>() };
@@ -76,6 +78,10 @@ export async function confirmTarget(host: Host, proposal: Proposal): Promise<Con
     target = await pickTarget(host, proposal.subject, target);
   }
   return undefined;
+}
+
+function omissionText(count: number): string {
+  return count === 0 ? '' : `This file is shared, so it omits ${countText(count, 'private note')}. `;
 }
 
 function placeholderOf(hasNotes: boolean, hasQuotations: boolean): string {

@@ -11,6 +11,7 @@ export function createQuickPick(window: FakeWindow): object {
   const pick = {
     value: window.query,
     title: '',
+    placeholder: '',
     canSelectMany: false,
     /** Only the list sets the buttons. */
     buttons: undefined,
@@ -34,6 +35,7 @@ export function createQuickPick(window: FakeWindow): object {
   return pick;
 
   function answerList(): void {
+    window.listPlaceholder = pick.placeholder;
     window.lists.push({ title: pick.title, rows: rows.map(({ label }) => label) });
     for (const item of window.declineItems(rows)) itemTriggered.fire({ item });
     pick.selectedItems = pick.canSelectMany ? window.pickItems(rows) : rows.slice(0, 1);

@@ -83,6 +83,7 @@ export class FakeWindow {
   pickItem = (items: { label: string; description?: string }[], _title?: string): object | undefined => items[0];
   /** The lists that have confirmed an insertion, and what the user does in the next ones before they accept. */
   readonly lists: { readonly title: string; readonly rows: string[] }[] = [];
+  listPlaceholder = '';
   listActions: ('accept' | 'change' | 'cancel')[] = [];
   readonly trees = new Map<string, TreeProvider>();
   /** The warnings and errors that the user sees, and the errors in the log. */
