@@ -612,7 +612,7 @@ describe('a recording', () => {
     await run('addNote', { event: 5, text: 'Later' });
     await run('present', uriOf('incident.md'));
     expect(window.alerts.splice(0)).toEqual([
-      expect.stringContaining('incident.md shows a part of a recording, and does not quote 1 public note'),
+      expect.stringContaining('incident.md shows a part of a recording, and does not include 1 public note'),
     ]);
     window.pickItems = (items) => items;
     await refresh('incident.md');

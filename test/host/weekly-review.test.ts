@@ -126,7 +126,9 @@ test('a remark that another member keeps as gone is still omitted in the clone w
 
   const author = openClub({ ...files, 'private/reply-lost.vera.notes.md': secret! });
   expect(wordsIn((await author.exported()).deck)).toEqual(['old', 'withdrawn']);
-  expect(textsOf(await author.refresh(select))).toEqual([expect.stringMatching(/secret-text.*its note is private/)]);
+  expect(textsOf(await author.refresh(select))).toEqual([
+    expect.stringMatching(/secret-text.*its original is private/),
+  ]);
   expect(author.textOf()).not.toContain('secret-text');
 });
 

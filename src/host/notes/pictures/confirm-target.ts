@@ -85,7 +85,10 @@ function omissionText(count: number): string {
 }
 
 function placeholderOf(hasNotes: boolean, hasQuotations: boolean): string {
-  const choices = [...(hasNotes ? ['the notes to insert'] : []), ...(hasQuotations ? ['the texts to quote'] : [])];
+  const choices = [
+    ...(hasNotes ? ['the notes to insert'] : []),
+    ...(hasQuotations ? ['the recorded texts to include'] : []),
+  ];
   return choices.length === 0 ? 'Press Enter to confirm' : `Select ${choices.join(' and ')}, and press Enter`;
 }
 
