@@ -14,21 +14,31 @@ installProgram();
 
 it('lists the requests of an order by their start, and states their order', async () => {
   const { status, out } = await faultline('explain', SHOP, '--follow', 'order 116', '--json');
-  const { follow } = JSON.parse(out) as { follow: { requests: string[] } };
+  const { follow } = JSON.parse(out) as { follow: { requests: string[]; drawn: string[] } };
   expect(status).toBe(0);
   expect({ ...follow, requests: follow.requests.map((trace) => trace.slice(0, 8)) }).toEqual({
     kind: 'order',
     value: '116',
     requests: ['46ca378e', 'd1a4f433', 'e030e4f7', '00f106e9'],
+    drawn: follow.requests.slice(1, 3),
     facts: [
       {
         kind: 'overtaken',
-        text: 'Request 2 started 278 ms before request 3, but its UPDATE shipments came 549 ms after that of request 3.',
+        text: 'Request 1 started 278 ms before request 2, but its UPDATE shipments came 549 ms after that of request 2.',
         spans: [expect.stringMatching(/^\w{16}$/), expect.stringMatching(/^\w{16}$/)],
       },
     ],
   });
   expect((await faultline('explain', SHOP, '--follow', '115')).out).toContain('That does not exclude a race');
+});
+
+it('numbers the requests as the diagram does', async () => {
+  const sentence = 'Request 1 started 278 ms before request 2,';
+  const { out } = await faultline('explain', SHOP, '--follow', 'order 116');
+  expect(out.match(/(?<=^ {2})[\w ]+(?=, at )/gm)).toEqual(['not drawn', 'request 1', 'request 2', 'not drawn']);
+  expect(out).toContain(sentence);
+  const diagram = await faultline('convert', SHOP, '--follow', 'order 116', '--to', 'mermaid', '--story');
+  expect(diagram.out.replaceAll('<br/>', ' ')).toContain(sentence);
 });
 
 it('states a wait that the diagram marks', async () => {

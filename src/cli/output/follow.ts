@@ -28,14 +28,14 @@ export interface FollowOutput {
 /** With more requests, the report lists only those that a diagram draws. */
 const MAX_LISTED = 20;
 
-/** Returns a message if the text is ambiguous or unknown. A request has the number of its position among all. */
+/** Returns a message if the text is ambiguous or unknown. Only a drawn request has a number, as in the diagram. */
 export function followOutputOf(typed: string, all: readonly ListedTrace[]): FollowOutput | string {
   const resolved = runToEnd(resolveIdentifier(typed, all));
   if (typeof resolved === 'string') return resolved;
   const { identifier, requests, drawn } = runToEnd(followIdentifier(resolved, all));
   const order = runToEnd(recordedOrder(drawn, all, identifier));
   const { keyWriters } = order;
-  const names = recordedNames([...requests, ...keyWriters]);
+  const names = recordedNames(drawn);
   const stated = order.facts.map((fact) => ({
     kind: fact.kind as string,
     text: orderFactWords(fact, names).text,
@@ -54,8 +54,9 @@ export function followOutputOf(typed: string, all: readonly ListedTrace[]): Foll
   const requestLine = (request: ListedTrace): string => {
     const { trace, service, us } = request.summary;
     const afterUs = startOf(request) - startOf(requests[0]!);
-    const start = afterUs < 0 ? `${formatDuration(-afterUs)} before request 1` : `at ${formatOffset(afterUs)}`;
-    return `  ${names.request(trace)}, ${start}: ${service} ${routeAndStatus(request)}, ${formatDuration(us)}, trace ${trace}`;
+    const start = afterUs < 0 ? `${formatDuration(-afterUs)} before the first request` : `at ${formatOffset(afterUs)}`;
+    const name = drawn.includes(request) ? names.request(trace) : 'not drawn';
+    return `  ${name}, ${start}: ${service} ${routeAndStatus(request)}, ${formatDuration(us)}, trace ${trace}`;
   };
   const factLines = stated.map(({ text, background: { title, page } }) => `  ${text} Background: ${title} (${page}).`);
   const drawnOwn = drawn.filter((request) => !keyWriters.includes(request));
@@ -79,6 +80,7 @@ export function followOutputOf(typed: string, all: readonly ListedTrace[]): Foll
     json: {
       ...identifier,
       requests: traceIds(requests),
+      drawn: traceIds(drawn),
       ...(keyWriters.length > 0 && { keyWriters: traceIds(keyWriters) }),
       facts,
     },
