@@ -57,6 +57,39 @@ describe.each([true, false])('with story: %s', (story) => {
   });
 });
 
+it('draws the status 402 of a request below the call that caused it', () => {
+  const attributes = { 'http.request.method': 'POST', 'http.response.status_code': 402 };
+  const names = namesOf(
+    diagramOf(
+      traceOfSpans([
+        { on: 'web', kind: 'server', name: 'POST /orders', ms: [0, 100], attributes },
+        { on: 'web', kind: 'client', name: 'charge', peer: 'bank', parent: 0, ms: [10, 20], failed: true },
+      ]),
+    ),
+  );
+  expect(names.filter((name) => name.includes('402'))).toEqual([expect.stringMatching(/^web to client.*402/)]);
+  expect(names.join('\n')).toMatch(/POST \/orders[^]*charge[^]*402/);
+});
+
+it('says that the error below the publish of a retry is the end of its handler', () => {
+  const attributes = {
+    'messaging.system': 'celery',
+    'messaging.destination.name': 'mail',
+    'messaging.message.id': 'm',
+  };
+  const names = namesOf(
+    diagramOf(
+      traceOfSpans([
+        { on: 'web', kind: 'producer', ms: [0, 1], attributes },
+        { on: 'worker', kind: 'consumer', parent: 0, ms: [10, 30], attributes, failed: true, message: 'no route' },
+        { on: 'worker', kind: 'producer', parent: 1, ms: [20, 21], attributes },
+        { on: 'worker', kind: 'consumer', parent: 2, ms: [1000, 1030], attributes },
+      ]),
+    ),
+  );
+  expect(names.join('\n')).toMatch(/^worker to celery.*\n.*handler ends with.*no route/m);
+});
+
 it('numbers a repeated write in two colours, and rings its second run', () => {
   const { result, rows, sentence } = diagramOf(order(9));
   const writes = rows.filter(({ signs }) => signs?.ordinal !== undefined);

@@ -1,4 +1,4 @@
-/** The lines of one call. Its reply shares the row of its request, unless it is a failure or comes too late. */
+/** The lines of one call. Its reply shares the row of its request, unless it reports an error or comes too late. */
 import { formatDuration } from '../../../../base/wording/duration';
 import type { DrawnCall } from '../../../../trace/incident/incident';
 import { operationLabelAt } from '../../../../trace/span-report/event-span';
@@ -46,7 +46,11 @@ export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
   );
   const hasInnerLines = call.kind !== 'publish' && context.hasInnerLines(call.handler);
   const [status, events] = [statusOf(context, call), endEvents(context, call)];
+  const hasReply = call.response >= 0 || (call.kind === 'call' && call.from < 0);
   if (failed === undefined) {
+    // A status such as 404 fails no span, but it must follow its cause too.
+    if (hasInnerLines && hasReply && isErrorStatus(status))
+      return [requestLine(context, call, {}), replyLine(context, call, [requestPrefix(context, span) + status])];
     const remark = !hasInnerLines && isLong(context, call) ? spanDuration(context, span) : undefined;
     return [requestLine(context, call, { status, remark, events })];
   }
@@ -58,13 +62,11 @@ export function callLines(context: LineContext, call: DrawnCall): PlacedLine[] {
     const placed = requestLine(context, call, { status, remark, failure, events });
     return [{ ...placed, line: { ...placed.line, ...look } }];
   }
-  const paragraphs = [status, failure]
-    .filter((each) => each !== undefined)
-    .map((text, n) => (n === 0 ? requestPrefix(context, span) : '') + text);
-  const hasReply = call.response >= 0 || (call.kind === 'call' && call.from < 0);
-  const end = hasReply
-    ? replyLine(context, call, paragraphs)
-    : endNote(context, call.handler, reason === undefined ? ['✕ handler fails'] : paragraphs);
+  const paragraphs = (...texts: readonly (string | undefined)[]): string[] =>
+    texts.filter((each) => each !== undefined).map((text, n) => (n === 0 ? requestPrefix(context, span) : '') + text);
+  // The note marks the end of the handler. Its error can be older than its last calls, such as the publish of a retry.
+  const ending = reason === undefined ? ['✕ handler fails'] : paragraphs('handler ends with', status, failure);
+  const end = hasReply ? replyLine(context, call, paragraphs(status, failure)) : endNote(context, call.handler, ending);
   return [requestLine(context, call, {}), { ...end, line: { ...end.line, ...look } }];
 }
 
