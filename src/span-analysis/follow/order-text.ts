@@ -28,7 +28,7 @@ export interface OrderWords {
 }
 
 export const ORDER_NOTES: { readonly [K in OrderFact['kind']]: BackgroundNote } = {
-  overtaken: { title: 'Last write wins', page: 'ch8/ordering-events', anchor: 'last-write-wins' },
+  overtaken: { title: 'Out-of-order writes', page: 'ch8/process-pauses', anchor: 'out-of-order-writes' },
   'read-then-write': CONFLICT_NOTES['read-then-write'],
   'read-then-fill': CONFLICT_NOTES.cache,
   'other-server': { title: 'Reading your own writes', page: 'ch5/replication-lag', anchor: 'reading-your-own-writes' },
