@@ -48,6 +48,8 @@ export interface ProblemGroup extends ListedProblem {
   readonly keys: ReadonlySet<string>;
   /** The kept traces, worst first. One request stands for the others of its batch. */
   readonly traces: readonly TraceSummary[];
+  /** The number of kept traces with the problem, including each request of a batch. */
+  readonly affectedCount: number;
   /** Including the dropped ones, newest first. */
   readonly occurrences: readonly Tally[];
   /** The requests that `okSince` counts. */
@@ -104,7 +106,8 @@ export function groupByProblem(
     // A dismissal and the history refer to this key, so it must not change with a new message.
     const problem = { ...worst[field]!, key: histories[0]?.[0] ?? problems.at(-1)!.key };
     const others = otherErrorsOf(worst[field]!, problems);
-    return { problem, ...others, keys, routes, worst, last, ...counts, okBetween, traces, occurrences, passes };
+    const members = { traces, affectedCount: all.length, occurrences, passes };
+    return { problem, ...others, keys, routes, worst, last, ...counts, okBetween, ...members };
   };
   return Array.from(byKey, groupOf).sort((a, b) => worstFirst(a.worst, b.worst));
 }

@@ -24,9 +24,10 @@ export function problemSectionLines(summaries: readonly TraceSummary[]): string[
 function problemLines(problems: readonly ProblemGroup[], traceCount: number): string[] {
   if (problems.length === 0) return [];
   const omitted = problems.length - MAX_REPORTED;
+  const affectedCount = problems.reduce((sum, group) => sum + group.affectedCount, 0);
   return [
     '',
-    `Problems in ${grouped(totalOf(problems))} of ${grouped(traceCount)} traces`,
+    `Problems in ${grouped(affectedCount)} of ${grouped(traceCount)} traces`,
     ...problems.slice(0, MAX_REPORTED).flatMap(linesOfProblem),
     ...(omitted > 0 ? [`  ${grouped(omitted)} more; --json lists all`] : []),
   ];
@@ -37,7 +38,10 @@ function linesOfProblem(group: ProblemGroup): string[] {
   const places = recordedPlacesOf(group)
     .slice(0, MAX_PLACES)
     .map(({ path, line }) => `at ${truncateMiddle(oneLine(path), MAX_FIELD_CHARS)}:${line}`);
-  const facts = [...places, ...okSinceFacts(group)];
+  const { affectedCount, count } = group;
+  const batches =
+    affectedCount > count ? [`in ${grouped(affectedCount)} traces; those that share a batch count once`] : [];
+  const facts = [...places, ...batches, ...okSinceFacts(group)];
   return [
     `  ${problemText(group)}`,
     ...(facts.length === 0 ? [] : [`    ${facts.join(' · ')}`]),
