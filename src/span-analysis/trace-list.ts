@@ -22,6 +22,8 @@ export interface ListedTrace {
   readonly summary: TraceSummary;
   readonly spans: readonly Span[];
   readonly logs?: readonly Log[];
+  /** The result of `analyzeSpans`, if the summary was taken from it. */
+  readonly analysis?: Explanation | undefined;
 }
 
 /** Minimum number of similar traces for the automatic comparison. */
@@ -46,10 +48,14 @@ const MIN_SLICED_SPANS = 200;
 const MAX_REASON_CHARS = 200;
 
 /** Summarizes at least one span. An exception becomes the problem of this trace, so that a list keeps the others. */
-export function* summarizeTrace(spans: readonly Span[], options: LinkOptions = {}): Generator<void, TraceSummary> {
+export function* summarizeTrace(
+  spans: readonly Span[],
+  options: LinkOptions = {},
+  summarize = summarizeSpans,
+): Generator<void, TraceSummary> {
   const root = rootOf(spans)!;
   try {
-    const summary = uneventfulSummary(spans, root, options.logs ?? []) ?? (yield* summarizeSpans(spans, options));
+    const summary = uneventfulSummary(spans, root, options.logs ?? []) ?? (yield* summarize(spans, options));
     return Object.assign(summary, { request: requestIdentityOf(root, summary.name) });
   } catch (error) {
     return unanalyzedSummary(spans, root, truncatedLine(String(error), MAX_REASON_CHARS));
@@ -102,6 +108,17 @@ export function* listTraces(
     yield;
   }
   return (yield* withSlowProblems(listed)).sort((a, b) => worstFirst(a.summary, b.summary));
+}
+
+/** Lists the only trace of a recording. A report needs its whole analysis, so the summary is not computed separately. */
+export function* listOnlyTrace(spans: readonly Span[], allLogs: readonly Log[]): Generator<void, ListedTrace[]> {
+  const logs = allLogs.filter(({ trace }) => trace === spans[0]!.trace);
+  let analysis: Explanation | undefined;
+  const summary = yield* summarizeTrace(spans, { logs }, function* () {
+    analysis = yield* analyzeSpans(spans, { logs });
+    return { ...analysis.summary };
+  });
+  return [{ summary, spans, logs, analysis }];
 }
 
 /** Returns the other traces with the same root service and name that succeeded, fastest first. */

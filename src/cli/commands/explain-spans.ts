@@ -7,6 +7,7 @@ import { chooseTrace, compareWithFile } from '../../formats/spans/span-file';
 import { compareWithTypical } from '../../span-analysis/trace-list';
 import type { SpanReadOptions } from '../../formats/spans/read';
 import type { SpanFile } from '../../formats/spans/span-file';
+import type { Explanation } from '../../trace/span-report/explanation';
 import { focusOn } from '../../trace/span-report/focus';
 import { reportLines, treeReportLines } from '../../trace/span-report/report';
 import { notAnalyzedText } from '../../trace/span-report/text';
@@ -40,6 +41,14 @@ export async function explainSpans(input: ExplainInput, args: Args, io: Io): Pro
   return EXIT.ok;
 }
 
+function analysisOf(spans: readonly Span[], file: SpanFile): Explanation {
+  const listed = file.traces.find((each) => each.spans === spans)?.analysis;
+  if (listed !== undefined) return listed;
+  const ids = new Set(spans.map(({ trace }) => trace));
+  const logs = file.logs.filter(({ trace }) => trace !== undefined && ids.has(trace));
+  return runToEnd(analyzeSpans(spans, { logs }));
+}
+
 async function explainTrace(
   input: ExplainInput,
   file: SpanFile,
@@ -69,9 +78,7 @@ async function explainTrace(
   // A file lists such traces last, so its first one lacks an analysis only if all do.
   const reason = notAnalyzedText([...own, ...(otherFile?.traces.slice(0, 1) ?? [])]);
   if (reason !== undefined) return inputError(io, reason);
-  const ids = new Set(spans.map(({ trace }) => trace));
-  const logs = file.logs.filter(({ trace }) => trace !== undefined && ids.has(trace));
-  const analysis = runToEnd(analyzeSpans(spans, { logs }));
+  const analysis = analysisOf(spans, file);
   const comparison = runToEnd(
     otherFile ? compareWithFile(analysis, otherFile) : compareWithTypical(analysis, file.traces),
   );

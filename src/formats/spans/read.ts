@@ -10,7 +10,7 @@ import { inRanges } from '../../base/job';
 import { notAnalyzedText, traceLabel } from '../../trace/span-report/text';
 import { createIdentifierSearch } from '../../span-analysis/follow/identifier-search';
 import { resolveIdentifier } from '../../span-analysis/follow/look-up';
-import { listTraces } from '../../span-analysis/trace-list';
+import { listOnlyTrace, listTraces } from '../../span-analysis/trace-list';
 import type { ListedTrace } from '../../span-analysis/trace-list';
 import { readAll } from '../format';
 import type { ReadOptions, TraceReader } from '../format';
@@ -100,7 +100,8 @@ export function createSpansReader<T = JsonStream>(
     const { groups } = traceGroups;
     const logs = yield* withoutResentLogs(logsOf(value));
     if (options.onSpans !== undefined) {
-      const traces = yield* listTraces(groups, logs);
+      const isOneReport = options.reportOnly === true && traceGroups.traces.size === 1;
+      const traces = yield* isOneReport ? listOnlyTrace(groups[0]!, logs) : listTraces(groups, logs);
       const holesOf = (group: readonly Span[]): string[] => holesOfGroup(group, traceGroups);
       return options.onSpans({ traces, logs, problems: [...context.problems.listed], holesOf });
     }
