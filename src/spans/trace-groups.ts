@@ -155,14 +155,24 @@ export function identityOf({ kind, name, start, end, process }: Span): string {
 }
 
 /** Names a group by its root span: “web GET /orders (12 spans)”. */
-export function traceGroupName(spans: readonly Span[], root = rootOf(spans)): string {
+export function traceGroupName(spans: readonly Span[]): string {
+  const root = rootOf(spans);
   return root === undefined
     ? 'empty'
     : `${root.process.service} ${root.name} (${countText(spans.length, 'span')})`.trim();
 }
 
+/** The spans of a request precede those of its consumers. A consumer's poll can start before the request, and is no root. */
 export function rootOf(spans: readonly Span[]): Span | undefined {
-  return earliest(spans, ({ parent }) => parent === undefined) ?? earliestWithoutParent(spans);
+  const first = earliest(spans, ({ parent }) => parent === undefined);
+  if (first === undefined) return earliestWithoutParent(spans);
+  const request = spans[0]!.trace;
+  if (first.trace === request || !linksToOtherTrace(spans, first.trace)) return first;
+  return earliest(spans, ({ trace, parent }) => parent === undefined && trace === request) ?? first;
+}
+
+function linksToOtherTrace(spans: readonly Span[], own: string): boolean {
+  return spans.some(({ trace, links }) => trace === own && links.some((link) => link.trace !== own));
 }
 
 /** Fallback for a trace whose root span has not arrived yet. */

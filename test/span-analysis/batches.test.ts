@@ -5,6 +5,7 @@ import { analyzeSpans } from '../../src/span-analysis/analyze';
 import { createRequestSummarizer } from '../../src/span-analysis/batches/request-summaries';
 import { createTraceSplitter } from '../../src/span-analysis/batches/trace-splitter';
 import { groupByProblem } from '../../src/span-analysis/lists/problem-groups';
+import { problemSectionLines } from '../../src/span-analysis/lists/problem-section';
 import { searchTextOf } from '../../src/span-analysis/lists/trace-search';
 import { overlapsOf } from '../../src/span-analysis/overlaps/overlaps';
 import { listTraces, summarizeTrace } from '../../src/span-analysis/trace-list';
@@ -95,6 +96,31 @@ function errorsOf(traces: readonly ListedTrace[]): string[][] {
   const groups = groupByProblem(traces.map(({ summary }) => summary)).filter(({ problem }) => problem.error);
   return groups.map((group) => group.traces.map(({ trace }) => trace).sort());
 }
+
+it('counts a failed batch once, and each of its requests as a trace with a problem', () => {
+  const { spans } = recording([{ orders: [1, 2, 3], bad: [2] }, { orders: [4] }], 'none');
+  expect(problemSectionLines(listed({ spans, logs: [] }).map(({ summary }) => summary)).slice(1, 4)).toEqual([
+    'Problems in 3 of 4 traces',
+    expect.stringMatching(/^ {2}1 × failure in mailer/),
+    expect.stringContaining('in 3 traces; those that share a batch count once'),
+  ]);
+});
+
+it.for(['consumer', 'client'] as const)('keeps the root of each request if a %s span polls before it', (kind) => {
+  const attributes = { ...QUEUE, 'messaging.operation.type': 'receive' };
+  const poll = span('poll', 0, 20, { trace: 'b0', service: 'mailer', kind, attributes, links: [1, 2].map(sendOf) });
+  const traces = listed({ spans: [poll, ...request(1), ...request(2)], logs: [] });
+  expect(traces.map(({ summary }) => `${summary.trace} ${summary.name}`).sort()).toEqual(['r1 root', 'r2 root']);
+  expect(opened(traces, 'r2').summary.name).toBe('root');
+});
+
+it('takes a poll and the handler of its messages as one batch', () => {
+  const common = { trace: 'b0', service: 'mailer', kind: 'consumer' as const, links: [1, 2].map(sendOf) };
+  const as = (operation: string) => ({ ...common, attributes: { ...QUEUE, 'messaging.operation.type': operation } });
+  const consumer = [span('poll', 0, 20, as('receive')), span('poll/process', 21, 30, as('process'))];
+  const traces = listed({ spans: [...request(1), ...request(2), ...consumer], logs: [] });
+  expect(sharedBatchText(opened(traces, 'r1'))).toBe('This request is in a batch of 2 messages in mailer.');
+});
 
 describe.each(NAMINGS)('work that is named by its %s', (naming) => {
   const traces = listed(recording([{ orders: upTo(12), bad: [5] }], naming));

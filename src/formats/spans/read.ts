@@ -21,7 +21,7 @@ import { statedFileHole, statedTraceHoles, truncatedTraceNotes } from './truncat
 import { earlierGroupOf } from './earlier-group';
 import { mapSpans } from './map';
 import { createResendFilter } from '../../spans/resent-logs';
-import { traceGroupName, groupTraces, rootOf } from '../../spans/trace-groups';
+import { traceGroupName, groupTraces } from '../../spans/trace-groups';
 import type { TraceGroups } from '../../spans/trace-groups';
 import type { Log, Span } from '../../spans/span';
 import { togetherReference } from '../../trace/file-parts';
@@ -193,17 +193,13 @@ function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: Rea
   });
   setFacts(context.builder.trace, { filePart: { ...filePart, wasJoined: () => earlierInput().isWholeFile } });
   const traces = new Set<string>();
-  const tops: Span[] = [];
   yield* inRanges(chosen.length, (from, to) => {
-    for (const span of chosen.slice(from, to)) {
-      traces.add(span.trace);
-      if (span.parent === undefined) tops.push(span);
-    }
+    for (const span of chosen.slice(from, to)) traces.add(span.trace);
   });
   const title = options.fileName ?? '';
   if (title === '' || groups.length > 1)
     context.builder.describe({
-      title: [title, traceGroupName(chosen, rootOf(tops))].filter((part) => part !== '').join(': '),
+      title: [title, traceGroupName(chosen)].filter((part) => part !== '').join(': '),
     });
   yield;
   // A log record without a trace id is ambiguous if there are several groups.

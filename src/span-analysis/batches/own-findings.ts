@@ -83,6 +83,15 @@ export function sharedOccurrenceOf(
   };
 }
 
+/** A poll and the handler of its messages record one batch. */
+function withoutSecondRecords(batches: readonly number[], messages: Explanation['messages']): number[] {
+  const all = new Set(batches);
+  const handled = messages.filter(({ deliveries }) => deliveries.some(({ span }) => all.has(span)));
+  const second = new Set(handled.flatMap(({ otherSpans = [] }) => otherSpans));
+  for (const { deliveries } of handled) for (const { span } of deliveries) second.delete(span);
+  return batches.filter((span) => !second.has(span));
+}
+
 /** Combines the picture of all spans with the findings of `own`, in which the spans of other requests were blank. */
 export function withOwnFindings(
   whole: Explanation,
@@ -94,7 +103,7 @@ export function withOwnFindings(
   const isForeign = (span: number): boolean => owner[span] === OWNER.foreign;
   const flags = own.spans.flags.map((ownFlags, span) => (isForeign(span) ? whole.spans.flags[span]! : ownFlags));
   const { start } = whole.spans;
-  const batches = share.batches.toSorted((a, b) => start[a]! - start[b]!);
+  const batches = withoutSecondRecords(share.batches, whole.messages).sort((a, b) => start[a]! - start[b]!);
   return {
     ...whole,
     summary: { ...own.summary, us: whole.summary.us },
