@@ -63,6 +63,20 @@ test.each([
   await sharer.refresh();
   expect(sharer.window.notices.at(-1)).toBe('Refreshed 1 diagram.');
   await grow(sharer);
-  expect(sharer.club.textOf(REVIEW)).toBe(before);
+  expect(sharer.club.textOf(REVIEW)).toBe(before.replace('608 ms]', '703 ms]'));
   expect(sharer.window.notices.at(-1)).toMatch(/The report at line \d+ is not updated/);
+});
+
+test.each([
+  ['gets the new duration', (text: string) => text, /^Timeline: [^:]*: 2(?:\.\d+)? s$/],
+  ['stays if its reader has edited it', (text: string) => text.replace('](', ', too slow]('), / \d+ ms, too slow$/],
+])('the alt text of a picture %s', async (_, change, expected) => {
+  const sharer = await inserted(change);
+  const longer = LOCK_WAIT.with(1, {
+    ...LOCK_WAIT[1]!,
+    calls: [...LOCK_WAIT[1]!.calls, { ...LATER, to: 2100, error: undefined }],
+  });
+  await sharer.club.settled(sharer.window.disk.write(uriOf(TRACE), fileOf(longer)));
+  await sharer.refresh();
+  expect(/!\[(.*?)\]\(/.exec(sharer.club.textOf(REVIEW))![1]).toMatch(expected);
 });

@@ -96,6 +96,11 @@ export class DocumentDraft {
     for (const [line, text] of this.#lines.entries()) if (text?.trim() === comment) this.#lines[line] = undefined;
   }
 
+  /** Replaces the first occurrence of a text in a line. */
+  replaceInLine(line: number, text: string, replacement: string): void {
+    this.#lines[line] = this.#lines[line]?.replace(text, () => replacement);
+  }
+
   /** The definition of a reference link can also be above its picture. */
   relink({ line, path }: LinkedPicture, newPath: string): void {
     for (let offset = 0; offset < this.#lines.length; offset++) {

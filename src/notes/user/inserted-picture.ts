@@ -132,8 +132,12 @@ export function pictureMarkdown(
   caption = title,
   kind: PictureKind = 'space-time',
 ): string {
-  const image = `![${KIND_NAMES[kind]}: ${literalText(title)}](${linkPath(path)})`;
+  const image = `![${altTextOf(kind, literalText(title))}](${linkPath(path)})`;
   return caption === '' ? image : `${image}\n\n${captionMarkdown(caption)}`;
+}
+
+export function altTextOf(kind: PictureKind, title: string): string {
+  return `${KIND_NAMES[kind]}: ${title}`;
 }
 
 export function captionMarkdown(caption: string): string {

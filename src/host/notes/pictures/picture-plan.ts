@@ -16,6 +16,7 @@ import { exists, nameOf, readText, unsavedTextOf } from '../../files';
 import { isSameUri } from '../../uris';
 import { markdownFiles } from '../renames/moved-references';
 import type { DrawnRun, Look } from './drawn-run';
+import { planAltText } from './picture-alt-text';
 import { hasSource, readPicture } from './picture-file';
 import type { Illustrated, StoredPicture } from './picture-file';
 
@@ -81,6 +82,10 @@ export async function planPicture(
     link !== undefined && (await mayOverwrite(illustrated, link, identity))
       ? link.path
       : await unusedPath(illustrated, run, identity);
+  if (link !== undefined && run.source === 'recording') {
+    const links = path === link.path ? illustrated.pictures.filter((each) => each.path === path) : [link];
+    for (const each of links) await planAltText(illustrated, each, run.title, draft);
+  }
   if (link !== undefined && path !== link.path) draft.relink(link, path);
   const uri = linkedFile(path, illustrated.document.uri)!;
   return { path, uri, svg: withMarker(drawing, { ...identity, path: run.isLinked ? scenarioPath(run.uri, uri) : '' }) };
