@@ -7,7 +7,6 @@ import { createServer, request as httpRequest } from 'node:http';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
-import { portsFile } from './port.mjs';
 
 const NOT_FOUND = 'Open the complete address that npm start printed in your terminal.\n';
 /** VS Code rewrites a link to a local port to this path. A page at that address could read the cookie. */
@@ -19,24 +18,12 @@ const PROXIED_PORT = /^\/proxy\/(\d+)(?:\/|$)/;
  * @param {string} home absolute path of the profile's folder
  */
 export function ensureSecretPath(home) {
-  const file = secretPathFile(home);
+  const file = join(home, 'secret-path');
   const stored = existsSync(file) ? readFileSync(file, 'utf8') : '';
   if (/^\/[0-9a-f]{32}$/.test(stored)) return stored;
   const path = `/${randomBytes(16).toString('hex')}`;
   writeFileSync(file, path, { mode: 0o600 });
   return path;
-}
-
-/**
- * Returns whether the profile has run without a secret path, and has none yet.
- * @param {string} home absolute path of the profile's folder
- */
-export function lacksSecretPath(home) {
-  return existsSync(portsFile(home)) && !existsSync(secretPathFile(home));
-}
-
-function secretPathFile(home) {
-  return join(home, 'secret-path');
 }
 
 /**

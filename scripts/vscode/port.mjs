@@ -23,7 +23,7 @@ export async function choosePort(home) {
 }
 
 /** The list of the ports that the profile has used. */
-export function portsFile(home) {
+function portsFile(home) {
   return join(home, 'ports');
 }
 

@@ -7,7 +7,7 @@ import { cacheDir, copyTree, profileDir } from '../shell.mjs';
 import { forgetInstallation } from './profile.mjs';
 
 /**
- * Returns the profile's folder. If 0.6.0 or an earlier release left the profile in the temporary folder, it is copied.
+ * Returns the profile's folder. A profile that exists only in the temporary folder is copied there.
  * @param {'start-server' | 'start-desktop'} name
  */
 export function ensureStartProfile(name) {
