@@ -9,7 +9,7 @@ export type ResultKind = (typeof RESULT_KINDS)[number];
 
 /** The latest result of a lesson. A skip is not right. */
 export interface TestResult {
-  /** The results of 0.13.0 have none, and count as `question`. */
+  /** Default: `question`. */
   readonly kind?: ResultKind;
   readonly isRight: boolean;
   readonly atMs: number;

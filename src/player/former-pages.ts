@@ -1,14 +1,14 @@
-/** The pages that an earlier release had on a chapter's path. Published links to them and to their steps still work. */
+/** The pages that have left a chapter's path. Published links to them and to their steps still work. */
 import { SUCCESSORS, currentIdOf } from '../notes/course/successors';
 import type { FormerPage, Page } from './deck';
 import type { Environment } from '../workspace/environment';
 import { createPageList } from './page-list';
 import publishedPages from './published-pages.json';
 
-/** For each chapter: every scenario that a release had on its path, in reading order. */
+/** For each chapter: every scenario that was ever published on its path, in reading order. */
 const PUBLISHED_PAGES: { readonly [chapter: string]: readonly string[] } = publishedPages;
 
-/** Returns the bundled files whose pages a release of the chapter had. */
+/** Returns the bundled files whose pages were ever published in the chapter. */
 export function publishedFilesOf(chapter: string, environment: Environment): { id: string; address: string }[] {
   const published = environment.gallery.scenarios.filter(({ id }) => PUBLISHED_PAGES[chapter]?.includes(id));
   return published.map(({ id, path }) => ({ id, address: environment.bundled(path) }));

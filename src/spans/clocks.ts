@@ -42,15 +42,15 @@ interface ConstraintGraph {
   readonly edges: readonly ClockBound[];
 }
 
-/**
- * Estimates the offsets. `machines[lane]` holds the machines of a lane; a lane with several has no single clock. With
- * `isCentred`, a shift is the middle of its range, as in releases up to 0.14.0.
- */
+/** The point of its possible range to which a skewed clock is shifted. */
+export type ClockShift = 'smallest' | 'middle';
+
+/** Estimates the offsets. `machines[lane]` holds the machines of a lane; a lane with several has no single clock. */
 export function estimateClocks(
   bounds: readonly ClockBound[],
   machines: readonly ReadonlySet<string>[],
   root: number,
-  isCentred = false,
+  shift: ClockShift = 'smallest',
 ): ClockEstimate {
   const merged = mergeBounds(bounds.filter(({ from, to }) => machines[from]!.size <= 1 && machines[to]!.size <= 1));
   const isEmpty = ({ min, max }: ClockBound): boolean => !(min <= max);
@@ -62,12 +62,12 @@ export function estimateClocks(
   const maxOffset = maxOffsetsOf(graph, machines);
   const onNegativeCycle = graph.lanes.filter((_, n) => maxOffset[n * graph.lanes.length + n]! < 0);
   if (onNegativeCycle.length === 0)
-    return { shifted: chooseOffsets(graph, maxOffset, isCentred), inconsistent: [...inconsistent] };
+    return { shifted: chooseOffsets(graph, maxOffset, shift === 'middle'), inconsistent: [...inconsistent] };
 
   // Retry without the inconsistent lanes.
   for (const lane of onNegativeCycle) inconsistent.add(lane);
   const remaining = bounds.filter(({ from, to }) => !inconsistent.has(from) && !inconsistent.has(to));
-  const retry = estimateClocks(remaining, machines, root, isCentred);
+  const retry = estimateClocks(remaining, machines, root, shift);
   return {
     shifted: retry.shifted,
     inconsistent: [...new Set([...inconsistent, ...retry.inconsistent])].filter((lane) => lane !== root),

@@ -2,7 +2,7 @@
  * Assigns the lanes of spans, pairs the spans, estimates the clock offsets, and decides the outcome of each call. The
  * events and the analysis both build on this.
  */
-import { factsOf, withEarlierFacts } from './facts/read-facts';
+import { factsOf } from './facts/read-facts';
 import { readAllFacts } from './facts/join-facts';
 import type { SpanFacts } from './facts/span-facts';
 import { treeOf } from '../trace/span-report/tree';
@@ -12,7 +12,7 @@ import type { CallOutcomes } from './call-outcomes';
 import { withCancelledCalls } from './cancelled-calls';
 import { clockBoundsOf } from './clock-bounds';
 import { estimateClocks, exceedsClockLimit } from './clocks';
-import type { ClockBound, ClockEstimate } from './clocks';
+import type { ClockBound, ClockEstimate, ClockShift } from './clocks';
 import { lanesOf } from './lanes';
 import type { Lanes } from './lanes';
 import { overhangsOf } from './late-ends';
@@ -27,8 +27,6 @@ import { withTriggeredWork } from './triggered-work';
 import type { SpanLimit } from '../trace/span-report/limits';
 
 export interface LinkOptions {
-  /** Decides outcomes and clocks as releases up to 0.14.0 did, whose notes and links count the resulting events. */
-  readonly hasEarlierRules?: boolean | undefined;
   readonly logs?: readonly Log[];
   /** Uses one lane per service, regardless of its instances or agents. */
   readonly byService?: boolean;
@@ -58,55 +56,59 @@ export const START_PRECISION_NS = 1e6;
 const MAX_END_DELAY_NS = 10e6;
 
 export function* linkSpans(
-  all: readonly Span[],
-  { hasEarlierRules = false, logs = [], byService = false }: LinkOptions,
+  recorded: readonly Span[],
+  { logs = [], byService = false }: LinkOptions,
 ): Generator<void, LinkedSpans> {
-  const recorded = hasEarlierRules ? withEarlierFacts(all) : all;
   const ids = yield* indexSpanIds(recorded);
-  if (!hasEarlierRules) yield* readAllFacts(recorded, ids);
+  yield* readAllFacts(recorded, ids);
   yield;
-  const lanes = yield* lanesOf(
-    recorded,
-    (i) => (recorded[i]!.parent === undefined ? -1 : ids.first(recorded[i]!.trace, recorded[i]!.parent!)),
-    logs,
-    byService,
-  );
+  const lanes = yield* lanesOf(recorded, recordedParentIn(recorded, ids), logs, byService);
   yield;
-  const recordedPairs = yield* pairSpans(recorded, ids, lanes, hasEarlierRules);
-  const marked = hasEarlierRules ? recorded : withTriggeredWork(recorded, recordedPairs, lanes);
+  const recordedPairs = yield* pairSpans(recorded, ids, lanes);
+  const marked = withTriggeredWork(recorded, recordedPairs, lanes);
   const pairs = marked === recorded ? recordedPairs : yield* pairSpans(marked, ids, lanes);
-  const spans = hasEarlierRules ? recorded : withCancelledCalls(marked, pairs);
+  const spans = withCancelledCalls(marked, pairs);
   yield;
-  const root = outermostOf(spans.indexOf(rootOf(spans)!), spans, pairs);
-  const facts = spans.map(factsOf);
-  const sequence = hasEarlierRules ? undefined : yield* spanSequence(spans);
-  const tree = treeOf(withoutHolders(parentsOf(spans, pairs, root), facts), sequence);
+  const { root, facts, tree } = linkedTree(spans, pairs, yield* spanSequence(spans));
   yield;
-  const asRecorded: Overhangs = hasEarlierRules ? new Map() : yield* overhangsOf(spans, pairs, tree, () => 0);
+  const asRecorded = yield* overhangsOf(spans, pairs, tree, () => 0);
   const bounds = yield* clockBoundsOf(spans, lanes, pairs, asRecorded);
-  const clocks = clocksOf(bounds, lanes, hasEarlierRules);
-  const offsets = new Map(clocks.shifted.map(({ lane, offset }) => [lane, offset]));
-  const clockOffset = (lane: number): number => offsets.get(lane) ?? 0;
+  const { clocks, clockOffset } = laneClocks(bounds, lanes, 'smallest');
   yield;
   const offsetOf = (span: number): number => clockOffset(lanes.of[span]!);
-  const overhangs =
-    offsets.size === 0 || hasEarlierRules ? asRecorded : yield* overhangsOf(spans, pairs, tree, offsetOf);
+  const overhangs = clocks.shifted.length === 0 ? asRecorded : yield* overhangsOf(spans, pairs, tree, offsetOf);
   const outcomes = yield* callOutcomesOf(spans, pairs, tree, offsetOf, overhangs);
-  return {
-    spans,
-    facts,
-    logs,
-    ids,
-    lanes,
-    pairs,
-    root,
-    tree,
-    outcomes,
-    overhangs,
-    clocks,
-    clockOffset,
-    limits: reachedLimits(ids, pairs, lanes, bounds),
+  const limits = reachedLimits(ids, pairs, lanes, bounds);
+  return { spans, facts, logs, ids, lanes, pairs, root, tree, outcomes, overhangs, clocks, clockOffset, limits };
+}
+
+/** Returns a function that finds the first span with the parent ID of a span, or -1. */
+export function recordedParentIn(spans: readonly Span[], ids: SpanIds): (span: number) => number {
+  return (span) => {
+    const { trace, parent } = spans[span]!;
+    return parent === undefined ? -1 : ids.first(trace, parent);
   };
+}
+
+/** Without a `sequence`, siblings keep the order of the file. */
+export function linkedTree(
+  spans: readonly Span[],
+  pairs: SpanPairs,
+  sequence?: Int32Array,
+): Pick<LinkedSpans, 'root' | 'facts' | 'tree'> {
+  const root = outermostOf(spans.indexOf(rootOf(spans)!), spans, pairs);
+  const facts = spans.map(factsOf);
+  return { root, facts, tree: treeOf(withoutHolders(parentsOf(spans, pairs, root), facts), sequence) };
+}
+
+export function laneClocks(
+  bounds: readonly ClockBound[],
+  lanes: Lanes,
+  shift: ClockShift,
+): Pick<LinkedSpans, 'clocks' | 'clockOffset'> {
+  const clocks = clocksOf(bounds, lanes, shift);
+  const offsets = new Map(clocks.shifted.map(({ lane, offset }) => [lane, offset]));
+  return { clocks, clockOffset: (lane) => offsets.get(lane) ?? 0 };
 }
 
 function reachedLimits(ids: SpanIds, pairs: SpanPairs, { lanes }: Lanes, bounds: readonly ClockBound[]): SpanLimit[] {
@@ -171,15 +173,15 @@ function withoutHolders(parent: Int32Array, facts: readonly SpanFacts[]): Int32A
 }
 
 /** Estimates the offsets. A contradiction that the imprecision of spans explains is no evidence of a changed clock. */
-function clocksOf(bounds: readonly ClockBound[], { lanes }: Lanes, isCentred: boolean): ClockEstimate {
+function clocksOf(bounds: readonly ClockBound[], { lanes }: Lanes, shift: ClockShift): ClockEstimate {
   const machines = lanes.map((lane) => lane.machines);
-  const strict = estimateClocks(bounds, machines, 0, isCentred);
+  const strict = estimateClocks(bounds, machines, 0, shift);
   if (strict.inconsistent.length === 0) return strict;
   const widened = bounds.map((bound) => ({
     ...bound,
     min: bound.min - MAX_END_DELAY_NS,
     max: bound.max + START_PRECISION_NS,
   }));
-  const tolerant = estimateClocks(widened, machines, 0, isCentred);
+  const tolerant = estimateClocks(widened, machines, 0, shift);
   return tolerant.inconsistent.length < strict.inconsistent.length ? tolerant : strict;
 }

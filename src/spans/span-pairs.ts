@@ -31,11 +31,12 @@ export interface SpanPairs {
   readonly paired: Uint8Array;
 }
 
+/** `isLinkedSend` selects the client spans that count as the producer of a consumer that links to them. */
 export function* pairSpans(
   spans: readonly Span[],
   ids: SpanIds,
   { of: lane }: Lanes,
-  hasEarlierRules = false,
+  isLinkedSend: (call: Span) => boolean = isEnqueue,
 ): Generator<void, SpanPairs> {
   const parents = new Int32Array(spans.length).fill(-1);
   const servers = new Map<number, number[]>();
@@ -124,8 +125,8 @@ export function* pairSpans(
 
   /** Several vendors record a send as a call to the queue. */
   function findEnqueue(trace: string, id: string): number | undefined {
-    const call = hasEarlierRules ? undefined : findSpan(trace, id, 'client');
-    return call !== undefined && isEnqueue(spans[call]!) ? call : undefined;
+    const call = findSpan(trace, id, 'client');
+    return call !== undefined && isLinkedSend(spans[call]!) ? call : undefined;
   }
 
   function addPair(into: Map<number, number[]>, key: number, value: number): void {

@@ -28,7 +28,7 @@ export interface FilePart {
    * diagram of several requests includes only the references to the same requests.
    */
   includes?(reference: string): boolean;
-  /** For spans: whether releases up to 0.14.0 joined all traces of the file by their links. Their notes name no trace. */
+  /** For spans: whether links connect all traces of the file. A stored note on such a file can lack a trace ID. */
   wasJoined?(): boolean;
 }
 

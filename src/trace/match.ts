@@ -20,7 +20,7 @@ export interface EventRule extends KernelRule {
   readonly sent?: number;
   /**
    * The identity of the event's line in a story or a log (lines/line-id.ts). The other fields then only select an event
-   * of that line, and `nth` counts as with `branches`, for releases up to 0.15.0.
+   * of that line, and `nth` counts as with `branches`.
    */
   readonly line?: string | undefined;
 }

@@ -320,7 +320,7 @@ function plainStops<N, Q>(script: Script<N, Q>, content: StepContent<N, Q>): Sto
   if (script.ending !== 'result' || script.resultStep === undefined)
     return [...predictions, ...laterQuestions, { ...stop, key: END_KEY }];
   const result: ResultText<N> = { kind: 'result', step: script.resultStep, notes: resultNotesOf(script) };
-  // Releases up to 0.15.0 pinned a note at the ending to the last step, so the ending shows its cards too.
+  // A stored note about the ending can be pinned to the last step, so the ending shows its cards too.
   const ending: Stop<N, Q> = { step, key: END_KEY, texts: [result, ...cards] };
   return [...predictions, stop, ...laterQuestions, ending];
 }

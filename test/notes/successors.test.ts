@@ -11,7 +11,7 @@ import {
   withStepped,
 } from '../../src/notes/course/progress';
 import { LESSON_IDS } from '../../src/notes/course/contents';
-import releasedLessons from '../../src/notes/course/lessons-of-0.14.json';
+import releasedLessons from '../../src/old-forms/unlisted-lessons.json';
 import { SUCCESSORS } from '../../src/notes/course/successors';
 import { createLinkReader } from '../../src/notes/matching/document-links';
 import { createScenarioSearch } from '../../src/notes/search/scenarios';

@@ -1,7 +1,8 @@
 /** Each dialect has a span as its library writes it, and the facts that only this dialect reads from it. */
 import { expect, it } from 'vitest';
 import { DIALECTS } from '../../src/spans/facts/dialects';
-import { factsOf, readFacts, withEarlierFacts } from '../../src/spans/facts/read-facts';
+import { withCountedFacts } from '../../src/old-forms/span-position/link';
+import { factsOf, readFacts } from '../../src/spans/facts/read-facts';
 import { vocabularyOf } from '../../src/spans/facts/vocabulary';
 import type { Attributes, SpanNote } from '../../src/spans/span';
 import { span } from '../span-analysis/spans';
@@ -150,7 +151,7 @@ it('gives no meaning to the names and events of a library on the spans of anothe
 
 it('reads no recent dialect for the notes of earlier releases', () => {
   const server = spanWith({ kind: 'server', attributes: SPRING });
-  expect(factsOf(withEarlierFacts([server])[0]!).result.hasFailed).toBe(false);
+  expect(factsOf(withCountedFacts([server])[0]!).result.hasFailed).toBe(false);
   expect(factsOf(server).result.hasFailed).toBe(true);
 });
 

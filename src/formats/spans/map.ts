@@ -1,14 +1,12 @@
 /** Converts one group of spans to a trace with lanes, messages and work, and corrects and reports clock skew. */
-import { createTraceBuilder } from '../../trace/builder';
 import type { TraceBuilder } from '../../trace/builder';
 import { setOriginFacts } from '../../trace/trace';
-import type { Trace, TraceClock } from '../../trace/trace';
+import type { TraceClock } from '../../trace/trace';
 import { countText, grouped } from '../../base/wording/count';
-import { inRanges, runToEnd } from '../../base/job';
-import { memoize } from '../../base/structures/memoize';
+import { inRanges } from '../../base/job';
 import { formatTime } from '../../base/wording/time';
 import { searchTextOf } from '../../span-analysis/lists/trace-search';
-import type { OtherTrace } from '../../trace/span-report/explained';
+import type { Explained, OtherTrace } from '../../trace/span-report/explained';
 import { analyzeSpans, explainSpans } from '../../span-analysis/analyze';
 import { gapOfFile } from '../../span-analysis/overlaps/gaps';
 import { overlapsOf } from '../../span-analysis/overlaps/overlaps';
@@ -44,17 +42,13 @@ export interface Pause {
   readonly to?: number;
 }
 
-interface EarlierInput {
-  readonly spans: readonly Span[];
-  readonly logs: readonly Log[];
-}
-
 export interface MapOptions extends LinkOptions {
   readonly pauses?: readonly Pause[];
   /** Attaches the analysis of the spans to the trace, after its last event. `others` are compared with one request. */
   readonly explain?: { readonly others: readonly ListedTrace[]; readonly hasSeveralRequests?: true } | undefined;
-  /** Returns the records that releases up to 0.14.0 showed for this trace. */
-  readonly earlierInput?: () => EarlierInput;
+  /** Default: `linkSpans`. */
+  readonly link?: typeof linkSpans;
+  readonly countedTraces?: Explained['countedTraces'];
   /** What the input lacks. The analysis carries it. */
   readonly holes?: readonly string[];
   /** Receives a further hole if the spans exceed a limit. */
@@ -74,10 +68,10 @@ export function* mapSpans(
   {
     asRecorded = false,
     byService = false,
-    earlierInput,
+    countedTraces,
     explain,
-    hasEarlierRules,
     holes: inputHoles = [],
+    link = linkSpans,
     logs = [],
     onClocks,
     onHole,
@@ -93,7 +87,7 @@ export function* mapSpans(
   };
   const spans = all.length <= MAX_SPANS ? all : yield* earliestSpans(all);
   if (spans !== all) addHole(`The trace has ${all.length} spans; the first ${MAX_SPANS} are shown.`);
-  const linked = yield* linkSpans(spans, { hasEarlierRules, logs, byService });
+  const linked = yield* link(spans, { logs, byService });
   const { ids, lanes, pairs, clockOffset } = linked;
   const { shifted, inconsistent } = linked.clocks;
   if (lanes.hasInstances) onInstances?.();
@@ -153,7 +147,7 @@ export function* mapSpans(
           lines: () => overlapLinesOf(spans, explanation, explain.others, gapOfFile(holes)),
         },
         idOf: (span) => spans[span]!,
-        earlierTrace: earlierInput && memoize((isByService: boolean) => earlierTraceOf(earlierInput(), isByService)),
+        countedTraces,
       },
     });
   }
@@ -180,12 +174,6 @@ function otherTraceOf({ summary, spans, logs = [] }: ListedTrace): OtherTrace {
     analyze: () => analyzeSpans(spans),
     searchText: () => (text ??= searchTextOf(summary, spans, logs)),
   };
-}
-
-function earlierTraceOf({ spans, logs }: EarlierInput, byService: boolean): Trace {
-  const builder = createTraceBuilder({ title: '', source: 'otlp' });
-  runToEnd(mapSpans(spans, builder, { logs, byService, hasEarlierRules: true, explain: { others: [] } }));
-  return builder.trace;
 }
 
 function* earliestSpans(spans: readonly Span[]): Generator<void, readonly Span[]> {

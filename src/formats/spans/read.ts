@@ -5,7 +5,6 @@ import { setFacts } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { countText, grouped } from '../../base/wording/count';
 import { truncatedLine } from '../../base/wording/text';
-import { memoize } from '../../base/structures/memoize';
 import { inRanges } from '../../base/job';
 import { notAnalyzedText, traceLabel } from '../../trace/span-report/text';
 import { createIdentifierSearch } from '../../span-analysis/follow/identifier-search';
@@ -18,7 +17,7 @@ import type { JsonStream } from '../io/json-stream';
 import { bytesInput, createReader } from '../io/reader';
 import type { Input, ReadContext } from '../io/reader';
 import { statedFileHole, statedTraceHoles, truncatedTraceNotes } from './truncated-trace';
-import { earlierGroupOf } from './earlier-group';
+import { countedTracesOf } from '../../old-forms/span-position/counted-trace';
 import { mapSpans } from './map';
 import { createResendFilter } from '../../spans/resent-logs';
 import { traceGroupName, groupTraces } from '../../spans/trace-groups';
@@ -185,13 +184,9 @@ function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: Rea
     });
     return notes.forEach(context.note);
   }
-  const earlierInput = memoize<void, { spans: Span[]; logs: Log[]; isWholeFile: boolean }>(() => {
-    const earlier = earlierGroupOf(chosen[0]!.trace, spansOfTraces);
-    const ids = new Set(traceIdsOf(earlier));
-    const isWholeFile = ids.size === spansOfTraces.size;
-    return { spans: earlier, logs: logsIn(ids, isWholeFile), isWholeFile };
-  });
-  setFacts(context.builder.trace, { filePart: { ...filePart, wasJoined: () => earlierInput().isWholeFile } });
+  const countedTraces = countedTracesOf(chosen, spansOfTraces, allLogs);
+  const wasJoined = (): boolean => countedTraces().some(({ isWholeFile }) => isWholeFile);
+  setFacts(context.builder.trace, { filePart: { ...filePart, wasJoined } });
   const traces = new Set<string>();
   yield* inRanges(chosen.length, (from, to) => {
     for (const span of chosen.slice(from, to)) traces.add(span.trace);
@@ -203,9 +198,7 @@ function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: Rea
     });
   yield;
   // A log record without a trace id is ambiguous if there are several groups.
-  const logsIn = (ids: ReadonlySet<string>, isOnlyGroup: boolean): Log[] =>
-    allLogs.filter(({ trace }) => (trace === undefined ? isOnlyGroup : ids.has(trace)));
-  const logs = logsIn(traces, groups.length === 1);
+  const logs = allLogs.filter(({ trace }) => (trace === undefined ? groups.length === 1 : traces.has(trace)));
   yield;
   addTraceHoles(chosen);
   const notes = yield* mapSpans(chosen, context.builder, {
@@ -213,7 +206,7 @@ function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: Rea
     onHole: context.hole,
     logs,
     explain: { others: listed ?? [] },
-    earlierInput,
+    countedTraces,
     asRecorded: options.times === 'recorded',
     onClocks: context.clocksDiffer,
     byService: options.lanes === 'services',

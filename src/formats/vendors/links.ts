@@ -2,7 +2,7 @@
 import { parseJson } from '../io/json-values';
 import { asJsonObject, isJsonObject, listOf, stringOf } from '../plain';
 import type { JsonObject } from '../plain';
-import { noteKindWithoutLinks } from '../spans/earlier-group';
+import { noteKindWithoutLinks } from '../../old-forms/span-position/group';
 import type { Link, Span } from '../../spans/span';
 import { flatAttributes } from './spans';
 

@@ -14,7 +14,7 @@ export function scenarioPath(scenario: Uri, from: Uri): string {
 }
 
 /**
- * Resolves to the scenario that `picture` names, if it exists. 0.5.0 stored the path from the scenario's workspace
+ * Resolves to the scenario that `picture` names, if it exists. A stored path can start at the scenario's workspace
  * folder without naming that folder, so the other folders are tried too, and exactly one must have the file.
  * `locate` maps each candidate to its current URI.
  */

@@ -155,7 +155,7 @@ export interface Phrase {
   readonly role?: string;
   /** The label: the default label if omitted, and none if empty. If empty, a clock reading also has no card. */
   readonly say?: string;
-  /** The words in the transcript of `faultline run`, which users compare across releases. By default, `say`. */
+  /** The words in the transcript of `faultline run`, which users store and compare. By default, `say`. */
   readonly transcript?: string;
   /**
    * Whether the event belongs to the story. By default, faults, operations, decisions, violations, messages and role

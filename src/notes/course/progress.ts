@@ -3,14 +3,13 @@
  * questions. It is only displayed; there are no reminders.
  */
 import { countText } from '../../base/wording/count';
+import { inCurrentForm } from '../../old-forms/progress';
 import type { Answered } from '../../rpc/messages';
 import { CONTENTS, LESSON_IDS, QUESTION_REVISIONS, shortNameOf } from './contents';
 import type { GalleryScenario } from './gallery';
 import { predictionKey } from './prediction-key';
 import type { Section } from './sections';
 import { SUCCESSORS, currentIdOf } from './successors';
-// Releases up to 0.14.0 stored no list of their lessons.
-import unlistedLessons from './lessons-of-0.14.json';
 import { isTestResult, lessonResultKind, newResult, supersedes } from '../../base/test-round';
 import type { LessonRecord, ResultKind, TestResult } from '../../base/test-round';
 
@@ -33,46 +32,35 @@ export interface Progress {
 
 export const NO_PROGRESS: Progress = { opened: [], stepped: [], asked: [], answered: {} };
 
-/** The ids under which stored progress has the predictions that were part of the notes, with their scenarios. */
-const MOVED_PREDICTIONS: ReadonlyMap<string, string> = new Map([
-  ['ch8/unreliable-networks#lost-reply:1', 'reply-lost'],
-  ['ch8/ordering-events#last-write-wins:2', 'last-write-loses'],
-  ['ch8/process-pauses#leases:1', 'lease-pause'],
-]);
-
 /** Validates stored progress and drops anything malformed. */
 export function readProgress(stored: unknown): Progress {
   if (stored === null || typeof stored !== 'object') return NO_PROGRESS;
-  const { opened, stepped, asked, answered, chapter, tested, reopened, replaced, revisions, lessons } = stored as {
-    readonly [key: string]: unknown;
-  };
-  const answers =
-    answered !== null && typeof answered === 'object'
-      ? Object.entries(answered).filter(([, outcome]) => isAnswer(outcome))
-      : [];
+  const { opened, stepped, asked, answered, chapter, tested, replaced, revisions, lessons } = inCurrentForm(stored);
+  const isCurrentQuestion = (id: string): boolean => revisions[id] === QUESTION_REVISIONS[id];
+  const answers = Object.entries(answered).filter(([, outcome]) => isAnswer(outcome));
   let progress: Progress = {
     opened: uniqueStrings(opened),
     stepped: uniqueStrings(stepped),
     asked: uniqueStrings(asked),
-    answered: Object.fromEntries(answers.map(([id, outcome]) => [currentId(id), outcome])) as Progress['answered'],
+    answered: Object.fromEntries(answers) as Progress['answered'],
     ...(typeof chapter === 'string' && { chapter }),
   };
   const alreadyInherited = uniqueStrings(replaced);
   const inherited = [...SUCCESSORS].filter(([predecessor]) => !alreadyInherited.includes(predecessor));
   for (const [predecessor, successor] of inherited) progress = withInherited(progress, predecessor, successor);
-  progress = withoutNewLessons(progress, Array.isArray(lessons) ? uniqueStrings(lessons) : unlistedLessons);
+  progress = withoutNewLessons(progress, uniqueStrings(lessons));
   const movedQuestions = new Map(inherited.map(([from, to]) => [predictionKey(from), predictionKey(to)]));
-  for (const [storedId, result] of storedResults(tested, reopened)) {
+  for (const [storedId, result] of Object.entries(tested)) {
     const id = movedQuestions.get(storedId) ?? storedId;
-    if (isCurrentQuestion(id, revisions)) progress = withResult(progress, id, result);
+    if (isTestResult(result) && isCurrentQuestion(id)) progress = withResult(progress, id, result);
   }
-  const current = Object.entries(progress.answered).filter(([id]) => isCurrentQuestion(id, revisions));
+  const current = Object.entries(progress.answered).filter(([id]) => isCurrentQuestion(id));
   return { ...progress, answered: Object.fromEntries(current) };
 }
 
 /**
  * A scenario that has become a lesson, or that a lesson has replaced, is unread: its reader has not seen the question.
- * `known` has the lessons of the release that stored the progress.
+ * `known` has the lessons that existed when the progress was stored.
  */
 function withoutNewLessons(progress: Progress, known: readonly string[]): Progress {
   const successors = known.map(currentIdOf);
@@ -80,22 +68,6 @@ function withoutNewLessons(progress: Progress, known: readonly string[]): Progre
     LESSON_IDS.has(id) && !successors.includes(id) && !Object.hasOwn(progress.answered, predictionKey(id));
   const kept = (ids: readonly string[]): string[] => ids.filter((id) => !isUnread(id));
   return { ...progress, opened: kept(progress.opened), stepped: kept(progress.stepped) };
-}
-
-/** Releases up to 0.12.0 stored the scenarios whose missed questions were being repeated, as `reopened`. */
-function storedResults(tested: unknown, reopened: unknown): [string, TestResult][] {
-  const missed = uniqueStrings(reopened).map((id): [string, TestResult] => [
-    predictionKey(SUCCESSORS.get(id) ?? id),
-    { isRight: false, atMs: 0 },
-  ]);
-  const results = Object.entries(tested ?? {}).filter((entry): entry is [string, TestResult] => isTestResult(entry[1]));
-  return [...missed, ...results];
-}
-
-/** Releases up to 0.9.0 stored no revisions. Their results stay. */
-function isCurrentQuestion(id: string, revisions: unknown): boolean {
-  if (revisions === null || typeof revisions !== 'object') return true;
-  return (revisions as Readonly<Record<string, unknown>>)[id] === QUESTION_REVISIONS[id];
 }
 
 /**
@@ -131,11 +103,6 @@ function withInherited(progress: Progress, predecessor: string, successor: strin
     answered,
   };
   return answer === undefined ? inherited : withAnswer(inherited, predictionKey(successor), answer);
-}
-
-function currentId(question: string): string {
-  const scenario = MOVED_PREDICTIONS.get(question);
-  return scenario === undefined ? question : predictionKey(scenario);
 }
 
 /** Returns true if the user has not answered, skipped or stepped through a prediction. */

@@ -1,6 +1,6 @@
 /**
- * Restores Windows-1251 that was read as Windows-1252 and saved as UTF-8, as an edit by Faultline did up to version
- * 0.8.0. The file may also have correct text that was added later.
+ * Restores Windows-1251 that was read as Windows-1252 and saved as UTF-8. The file may also have correct text that was
+ * added later.
  */
 import { encodeUtf8 } from '../../base/files/utf8';
 import { decodeWindows, encodeWindows } from './windows-code-pages';

@@ -4,7 +4,7 @@ import type { StateBlock, Token } from 'markdown-it';
 
 export const QUOTE_LABEL =
   /^(?:(?:Rule|Report) \(.+?\)|[A-Z]{1,3}\s(?:·|&#183;)\s.+?|Remark by .+?|My remark(?: \(.+?\))?):/s;
-/** Matches the location at the end of a remark's label. Releases up to 0.10.0 wrote none. */
+/** Matches the location with which the label of a remark without a comment can end. */
 export const REMARK_LOCATION = /\s\(((?:steps?\s\d|lane\s|whole\srun).{0,400}?)\)(?=:(?:\*\*|<\/|$))/s;
 /** Matches the last comment of a rule or a report, and captures its fingerprint. */
 export const END_MARKER = /^<!-- (?:end|report) ([\da-f]+) -->\s*$/;

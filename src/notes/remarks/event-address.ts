@@ -1,24 +1,23 @@
 /**
  * Converts between an event and its address in a document, which is the rule of its note. An event of a span has the
- * hash of its ids instead. Releases up to 0.15.0 wrote a fingerprint of the label for an event of any other file.
+ * hash of its ids instead.
  */
-import { fingerprintOf } from '../../base/hash';
-import { memoize } from '../../base/structures/memoize';
+import { withLabel } from '../../old-forms/hashed-label';
+import { findByPosition } from '../../old-forms/span-position/find';
 import type { PinnedNote } from '../../rpc/messages';
-import { find, matches } from '../../trace/match';
+import { find } from '../../trace/match';
 import type { EventRule } from '../../trace/match';
 import type { Trace } from '../../trace/trace';
-import { findCountedEvent, onlyCountsEvents } from '../user/counted-event';
-import { fieldsOf, noteRuleFor } from '../user/event-rule';
+import { findCountedEvent, onlyCountsEvents } from '../../old-forms/counted-event';
+import { noteRuleFor } from '../user/event-rule';
 import { formatLocationHeading } from '../user/location-heading';
 import { sentSuffix } from '../user/sent-heading';
 import type { NoteLocation } from '../user/location-heading';
 import { formatRole, parseRole } from '../user/span-heading';
 import type { SpanEventId } from '../user/location-heading';
-import { findByPosition, findSpanEvent, keyOfId, spanEventIdOf } from '../user/span-location';
+import { findSpanEvent, keyOfId, spanEventIdOf } from '../user/span-location';
 import { parseAddress } from './remark-comment';
 
-const HASHED = 'hash:';
 const SPAN_NAME = /^span:([\da-z]+):(.+)$/;
 
 /** A remark gets the identity of its note's line, so that both have the same event after any edit of the file. */
@@ -37,8 +36,11 @@ export function addressOfLocation(location: NoteLocation): string {
   return formatLocationHeading({ ...location, ...rules }) + sentSuffix(rules);
 }
 
-/** Returns -1 for a lane, for the whole run, for an event that does not occur, and for an unconfirmed one. */
-export function eventAt(trace: Trace, address: string, end: 'at' | 'until' = 'at'): number {
+/**
+ * Returns -1 for a lane, for the whole run, for an event that does not occur, and for an unconfirmed one. `part` is the
+ * reference that the picture of the remark stores.
+ */
+export function eventAt(trace: Trace, address: string, end: 'at' | 'until' = 'at', part?: string): number {
   const rule = parseAddress(address)?.[end];
   if (rule === undefined) return -1;
   if (rule.line !== undefined) return find(trace, rule);
@@ -47,7 +49,7 @@ export function eventAt(trace: Trace, address: string, end: 'at' | 'until' = 'at
   if (span !== undefined && role !== undefined)
     return findSpanEvent(trace, { span: Number.parseInt(span, 36), ...role });
   if (isUnconfirmedRule(trace, rule)) return -1;
-  return findByPosition(trace, (counted) => {
+  return findByPosition(trace, part, (counted) => {
     const labelled = withLabel(counted, rule);
     return labelled === undefined ? -1 : find(counted, labelled);
   });
@@ -65,32 +67,12 @@ function isUnconfirmedRule(trace: Trace, rule: EventRule): boolean {
   return found !== undefined && found.count > 0 && !found.isCertain;
 }
 
-/** Replaces the fingerprint in a rule with its label. Returns undefined if no event has that label. */
-function withLabel(trace: Trace, rule: EventRule): EventRule | undefined {
-  const { name, nth: _nth, branches: _branches, ...unlabelled } = rule;
-  if (name?.startsWith(HASHED) !== true) return rule;
-  const hashOf = memoize(hashed);
-  // Releases up to 0.14.0 hashed a name with its values. Any other hashed name has none.
-  const namesake = matches(trace, unlabelled).find((event) => hashOf(labelsOf(fieldsOf(trace, event, true))) === name);
-  if (namesake === undefined) return undefined;
-  const { name: _name, ...counted } = rule;
-  return { ...fieldsOf(trace, namesake, true), ...counted };
-}
-
 function ruleOf(trace: Trace, event: number): EventRule {
   const id = spanEventIdOf(trace, event);
   return id === undefined ? noteRuleFor(trace, event) : spanRuleOf(id);
 }
 
-/** Releases up to 0.14.0 parse this rule, so they keep the remark. */
+/** The stored form is a `begin` rule for any event. Only its name identifies the event. */
 function spanRuleOf(id: SpanEventId): EventRule {
   return { kind: 'begin', name: `span:${keyOfId(id).span.toString(36)}:${formatRole(id).replaceAll(' ', '-')}` };
-}
-
-function labelsOf({ type = '', name = '' }: EventRule): string {
-  return `${type}\n${name}`;
-}
-
-function hashed(labels: string): string {
-  return HASHED + fingerprintOf(labels);
 }

@@ -1,9 +1,10 @@
-/** Reads the inserted pictures and remarks of a document. Releases up to 0.12.0 wrote no comment into a remark. */
+/** Reads the inserted pictures and remarks of a document. */
 import type { Token } from 'markdown-it';
 import { fingerprintOf } from '../../base/hash';
+import { parseUncommentedLabel } from '../../old-forms/uncommented-remark';
 import { isInsertedQuoteAt, quoteOf, remarkBody } from '../markdown/inserted-quotes';
 import { parseMarkdown } from '../markdown/markdown';
-import { END_MARKER, REMARK_LOCATION, isRemarkComment } from '../markdown/quote-labels';
+import { END_MARKER, isRemarkComment } from '../markdown/quote-labels';
 import { blockAt } from '../markdown/repeated-blocks';
 import { isSameAuthor } from '../user/notes-name';
 import { picturePathOf } from '../user/picture-path';
@@ -24,7 +25,7 @@ export interface InsertedRemark {
   readonly comment: RemarkComment | undefined;
   /** Whether the remark has the current form, but no readable comment. */
   readonly isDamaged: boolean;
-  /** The step in a label of 0.11.0 or 0.12.0. */
+  /** The step in the label of a remark without a comment. */
   readonly location: string | undefined;
   /** The text without markup, on one line. */
   readonly words: string;
@@ -43,8 +44,6 @@ export interface Insertions {
 }
 
 export const UNSIGNED = 'Reader’s note';
-const NOTE_REFERENCE = /(?<=^steps? [^,]+), (?:at|after|before) note \d+/;
-const OLD_LABEL = /^(?:Remark by (.+)|My remark):$/;
 const LABEL = /^(?:([A-Z]{1,3}) · )?(.+?)(?: \((?:(?:at|under) “|at the |(?:on )?lane |in \w+ “).*\))?:$/;
 
 export function insertionsIn(markdown: string): Insertions {
@@ -104,18 +103,18 @@ function parseRemark(quote: readonly Token[]): Omit<InsertedRemark, 'picture'> |
     : 0;
   const label = wordsOf(parts.slice(0, labelEnd));
   const html = parts.findLast(isRemarkComment)?.content;
-  const old = html === undefined ? OLD_LABEL.exec(label.replace(REMARK_LOCATION, '')) : null;
+  const old = html === undefined ? parseUncommentedLabel(label) : undefined;
   const [, letter, name] = LABEL.exec(label) ?? [];
-  if (old === null && html === undefined && letter === undefined) return undefined;
-  const author = old === null ? name : old[1];
+  if (old === undefined && html === undefined && letter === undefined) return undefined;
+  const author = old === undefined ? name : old.author;
   const comment = html === undefined ? undefined : parseComment(html);
   const body = parts.slice(labelEnd).flatMap(withoutComment);
   return {
     author: author === UNSIGNED ? undefined : author,
     letter,
     comment,
-    isDamaged: old === null && comment === undefined,
-    location: old === null ? undefined : REMARK_LOCATION.exec(label)?.[1]?.replace(NOTE_REFERENCE, ''),
+    isDamaged: old === undefined && comment === undefined,
+    location: old?.location,
     words: wordsOf(body),
     textKey: textKeyOf(body),
     line: quote[0]!.map![0],

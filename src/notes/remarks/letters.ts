@@ -18,8 +18,9 @@ interface Lettered {
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
-export function pinRemarks(remarks: readonly InsertedRemark[], trace: Trace): PinnedRemark[] {
-  const eventOf = memoize((address: string) => eventAt(trace, address));
+/** `part` is the reference that the picture of the remarks stores. */
+export function pinRemarks(remarks: readonly InsertedRemark[], trace: Trace, part?: string): PinnedRemark[] {
+  const eventOf = memoize((address: string) => eventAt(trace, address, 'at', part));
   return remarks.map((remark) => {
     const { comment } = remark;
     const event = comment ? eventOf(comment.address) : -1;

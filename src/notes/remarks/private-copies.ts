@@ -28,7 +28,7 @@ export function privateCopies(
       (place?.at !== undefined && comment?.address === addressOfLocation(place));
     const [hidden, shared] = [privateNotes.filter(isByAuthor), sharedNotes.filter(isByAuthor)];
     if (hidden.length === 0 || shared.some(({ text }) => contentOf(text).words === words)) return false;
-    // A remark from 0.14.0 continues after an unpaired `%%`.
+    // A stored remark can continue after an unpaired `%%`.
     const texts = hidden.flatMap(({ text }) => [contentOf(text).words, text.replace(/\s+/g, ' ')]);
     if (texts.some((text) => resembles(words, text))) return true;
     return hidden.some((note) => isSource(note) || hasLocation(note)) && !shared.some(isSource);

@@ -15,7 +15,7 @@ export interface Remark extends Pick<ReaderNote, 'author' | 'text' | 'isPrivate'
   /** -1 for a lane or the whole run. */
   readonly event: number;
   readonly address: string;
-  /** `step 3, “The reply is lost”`, `lane shop` or `whole run`, as in a label of 0.11.0. */
+  /** `step 3, “The reply is lost”`, `lane shop` or `whole run`, as in the label of a remark without a comment. */
   readonly location: string;
   /** Replaces the letter in the label: `at “The reply is lost”` or `lane shop`. Undefined for the whole run. */
   readonly description: string | undefined;

@@ -196,7 +196,7 @@ export function bodyText(text: string): string {
   return isOneNote(body) ? body : kept.map(indentedNoteStart).join('\n');
 }
 
-/** Whether a body stays one note, also under the legacy rule for code blocks (code-lines.ts). */
+/** Whether a body stays one note, also under the legacy rule for code blocks (flat-code-fences.ts). */
 function isOneNote(body: string): boolean {
   if (!mayHaveFence(body)) return true;
   const { notes, omission } = parseNotesFile(`## The whole run\n\n${body}\n`);

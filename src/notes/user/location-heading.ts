@@ -30,7 +30,7 @@ export interface NoteLocation {
   readonly at?: EventRule;
   readonly until?: EventRule;
   readonly lane?: string;
-  /** In a span trace, these take precedence over the rules, which remain for earlier releases. */
+  /** In a span trace, these take precedence over the rules. */
   readonly atSpan?: SpanEventId | undefined;
   readonly untilSpan?: SpanEventId | undefined;
 }
@@ -150,10 +150,7 @@ function parseRule(words: readonly string[]): EventRule | { readonly message: st
   return withParsedLine({ kind, ...fields, ...(nth === 1 ? {} : { nth }) });
 }
 
-/**
- * Stores the identity of a line as `branches`. Releases up to 0.15.0 reject an unknown field, but keep any value of that
- * one, and then find the event by its ordinal.
- */
+/** A heading and a link store the identity of a line as a value of `branches`. */
 export function withStoredLine({ line, ...rule }: EventRule): EventRule {
   return line === undefined ? rule : { ...rule, branches: LINE_PREFIX + line };
 }

@@ -29,13 +29,14 @@ import { traceOfPart } from './part-heading';
 import { MAX_LINK_CHARS, tryDecode } from './run-link';
 import { formatRole, parseRole } from './span-heading';
 import type { SpanEventId } from './location-heading';
-import { findByPosition, findSpanEvent, keyOfId } from './span-location';
+import { findByPosition } from '../../old-forms/span-position/find';
+import { findSpanEvent, keyOfId } from './span-location';
 
 export type RunLocation =
   /** In an author's diagram, `event` counts the written events, unless `isShown` is set. */
   | { readonly kind: 'step'; readonly event: number; readonly isShown?: true }
-  /** The index in a span trace as releases up to 0.14.0 built it. */
-  | { readonly kind: 'earlier-step'; readonly event: number }
+  /** An index into the counted trace of spans (src/old-forms/span-position). */
+  | { readonly kind: 'earlier-step'; readonly event: number; readonly part: string }
   | { readonly kind: 'span'; readonly id: SpanEventId }
   | { readonly kind: 'event'; readonly rule: EventRule }
   | { readonly kind: 'time'; readonly us: number };
@@ -66,7 +67,7 @@ export function parseRunLocation(fragment: string): RunLocationResult {
   const { place } = result;
   // The link of an inserted picture has the step 0, which stands for the whole trace.
   const isEarlier = place.kind === 'step' && place.event > 0 && traceOfPart(part) !== undefined;
-  return { ...result, ...(isEarlier && { place: { kind: 'earlier-step', event: place.event } }), part };
+  return { ...result, ...(isEarlier && { place: { kind: 'earlier-step', event: place.event, part } }), part };
 }
 
 function parseSpanLocation(fragment: string): RunLocationResult {
@@ -156,7 +157,9 @@ export function locate(location: RunLocation, trace: Trace): LocateResult {
       return { ok: true, event: location.isShown ? location.event : shownEvent(trace, location.event) };
     }
     case 'earlier-step': {
-      const event = findByPosition(trace, ({ length }) => (location.event < length ? location.event : -1));
+      const event = findByPosition(trace, location.part, ({ length }) =>
+        location.event < length ? location.event : -1,
+      );
       return event >= 0 ? { ok: true, event } : failure(`there is no event #${location.event}`);
     }
     case 'span': {

@@ -147,7 +147,7 @@ function isSignedAndDated(line: Line): boolean {
 }
 
 interface NoteContent extends Omit<ReaderNote, 'place' | 'heading' | 'headingSpan'> {
-  /** The author line, if a release up to 0.5.0 could have saved it as a part of a note's text. */
+  /** The author line, if it can also be a part of a note's text, which a stored file need not escape. */
   readonly doubtfulAuthorLine: Line | undefined;
 }
 

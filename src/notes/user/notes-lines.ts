@@ -3,8 +3,9 @@ import { lineStarts } from '../../scenario/parse/lines';
 import { unescapedText } from '../markdown/markdown-text';
 import { endsLikeAuthorLine, isAuthorRow, joinedAuthorLineAt, parseAuthorLine } from './author-line';
 import type { AuthorLine } from './author-line';
-import { commonMarkCode, notesFileCode } from './code-lines';
-import type { DoubtfulLine } from './code-lines';
+import { commonMarkCode } from './code-lines';
+import { notesFileCode } from '../../old-forms/flat-code-fences';
+import type { DoubtfulLine } from '../../old-forms/flat-code-fences';
 import { commentedLines } from './commented-lines';
 import { parseLocationHeading } from './location-heading';
 

@@ -1,7 +1,4 @@
-/**
- * The end of a note's heading that names its diagram or trace: `(in trace “4bf92f”)`. It is visible text, because
- * releases up to 0.10.0 reject an unknown clause in a location, but show and keep any caption.
- */
+/** The end of a note's visible heading that names its diagram or trace: `(in trace “4bf92f”)`. */
 const PART = /(?:^| )\(in ((?:diagram|trace|execution) “[^“”]*”[^()“”]*)\)/g;
 
 export function headingWithPart(caption: string, part: string): string {

@@ -17,7 +17,7 @@ import { findHighlight } from '../../scenario/run/highlight';
 import { isTogetherReference, partName, referenceOf, relationTo, tracesOfReference } from '../../trace/file-parts';
 import { findEventByKey } from '../../trace/span-report/event-keys';
 import { explainedOf } from '../../trace/span-report/explained';
-import { eventOfRequestLane } from './request-lanes';
+import { eventOfRequestLane } from '../../old-forms/request-lanes';
 import { splitPart } from './part-heading';
 import { spanSuffix } from './span-heading';
 import { currentLaneId } from '../../trace/span-report/explained';
@@ -46,10 +46,10 @@ export function pinNotes(
 }
 
 /** Pins one note. `event` is -1 if the note is on the whole run or a lane, or if its rule matches nothing. */
-export function pinNote(note: NoteToPin, trace: Trace): PinnedNote {
+export function pinNote(note: NoteToPin, trace: Trace, part?: string): PinnedNote {
   const { at, until, lane, see, text, author, date } = note;
-  const event = eventOfNote(note, trace);
-  const last = event < 0 || until === undefined ? -1 : findNoted(trace, until, note.untilSpan);
+  const event = eventOfNote(note, trace, part);
+  const last = event < 0 || until === undefined ? -1 : findNoted(trace, until, note.untilSpan, part);
   const shownLane = lane && currentLaneId(trace, lane);
   const highlight = note.highlight && findHighlight(note.highlight, trace, event, Math.max(event, last));
   const blocks = text === undefined ? undefined : markdownBlocks(text, highlight?.phrase);
@@ -77,7 +77,7 @@ export function pinReaderNote(
   const stored = relationTo(trace, part);
   const relation = stored !== 'own' && sharesSpan(trace, part, place?.atSpan) ? 'own' : stored;
   const pinned: PinnedNote = {
-    ...pinNote({ ...(relation === 'own' && place), text, author, date }, trace),
+    ...pinNote({ ...(relation === 'own' && place), text, author, date }, trace, part),
     ...(isPrivate && { isPrivate }),
     ...(part !== undefined && { part }),
     ...(place?.atSpan !== undefined && { spans: spanSuffix(place, '') }),

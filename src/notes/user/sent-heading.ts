@@ -1,6 +1,6 @@
 /**
  * The end of a note's heading that has the `sent` of its rules: `(sent second)`, and `(up to sent third)` for the end of
- * a range. It is visible text, because releases up to 0.11.0 reject an unknown clause in a location, but keep a caption.
+ * a range. It is visible text.
  */
 import { ordinal } from '../../base/wording/count';
 import { parseOrdinal } from './location-heading';

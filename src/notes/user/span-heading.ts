@@ -1,7 +1,6 @@
 /**
  * The end of a note's heading that names its span and its event: `(client span 4900802dab581d11: request sent)`. The
- * end of a range follows as `(up to …)`. It is visible text, because releases up to 0.14.0 reject an unknown clause in a
- * location, but keep a caption.
+ * end of a range follows as `(up to …)`. It is visible text.
  */
 import { EVENT_ROLES } from '../../trace/span-report/event-keys';
 import type { EventRole } from '../../trace/span-report/event-keys';

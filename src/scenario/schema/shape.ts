@@ -72,7 +72,7 @@ export interface RecordData {
   readonly atLeastOne?: readonly string[];
   /** Pairs of keys that exclude each other, each with optional advice for its error. */
   readonly exclusive?: readonly (readonly [string, string, string?])[];
-  /** Keys of earlier releases, which are accepted and have no effect. */
+  /** Keys that stored files can have, and that have no effect. */
   readonly ignored?: readonly string[];
   /** Keys that only a similar record accepts, each with the reason for its error. */
   readonly misplaced?: ReadonlyMap<string, string>;

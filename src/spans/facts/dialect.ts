@@ -82,7 +82,7 @@ export interface Dialect {
   readonly name: string;
   /** The code or the specification that defines these names. */
   readonly source: string;
-  /** True if releases up to 0.14.0 did not read it. Their notes count the events that result without it. */
+  /** Set it for each new dialect. Stored notes count the events that result without it (src/old-forms/span-position). */
   readonly isRecent?: true;
   readonly keys?: Keys;
   /** Keys that any program may use for something else. They count only on a span that has all of `together`. */

@@ -28,12 +28,6 @@ export function withFacts(span: Span, facts: SpanFacts): Span {
   return span;
 }
 
-/** Returns copies of the spans with the facts that releases up to 0.14.0 read. */
-export function withEarlierFacts(spans: readonly Span[]): Span[] {
-  const vocabulary = vocabularyOf(DIALECTS.filter(({ isRecent }) => isRecent !== true));
-  return spans.map((span) => withFacts({ ...span }, readFacts(span, vocabulary)));
-}
-
 /** Reads a span without keeping the result, for a reader that may still modify it. */
 export function readFacts(span: Span, vocabulary = CURRENT): SpanFacts {
   const fields = vocabulary.fieldsOf(span);

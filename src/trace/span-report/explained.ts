@@ -11,8 +11,8 @@ export interface Explained {
   /** Returns the recorded data of a span. */
   detail(span: number): SpanDetail;
   idOf?(span: number): SpanId;
-  /** Returns the events as releases up to 0.14.0 built them. Their notes and links count those events. */
-  readonly earlierTrace?: ((byService: boolean) => Trace) | undefined;
+  /** Returns the traces of this request that a reference without a span ID can count in. */
+  readonly countedTraces?: (() => readonly CountedTrace[]) | undefined;
   /** Searches the other traces of the file for the requests at the same time as a call. */
   readonly overlaps?: OverlapSearch | undefined;
   /** For the diagram of several requests: words it again with the names and the errors of a shared copy. */
@@ -61,6 +61,13 @@ export interface SpanLog {
   readonly us?: number | undefined;
   readonly text: string;
   readonly fields: PlainObject;
+}
+
+/** The events that a stored reference without a span ID counts (src/old-forms/span-position). */
+export interface CountedTrace {
+  readonly traceIds: readonly string[];
+  readonly isWholeFile: boolean;
+  readonly build: (byService: boolean) => Trace;
 }
 
 /** Returns the analysis of a trace. Undefined if the trace has no spans, or is still being read. */

@@ -24,7 +24,7 @@ export interface ChangeWords {
   endOfRun(untilUs: number): string;
 }
 
-/** These words are in the names of kept variants, so two members get the same file with any release. */
+/** These words are in the names of kept variants, so they must not change. */
 export const STORED_WORDS: ChangeWords = {
   fault: (fault) => faultText(fault),
   removedFault: (fault) => `remove “${faultText(fault)}”`,

@@ -133,7 +133,7 @@ export async function reviewDocument(environment: Environment, text: ReviewedTex
   };
 }
 
-/** The editor also finds the run of a picture from 0.5.0 in another workspace folder. */
+/** The editor also finds the run of a picture in another workspace folder. */
 const UNLISTED_RUN: PicturedRun = { key: '', reference: undefined, isPartial: false };
 
 interface ComparedPlace {

@@ -3,8 +3,8 @@
  * can match another action after the run has changed, so the heading of a note is compared with its step's caption.
  */
 import { memoize } from '../../base/structures/memoize';
-import { findCountedEvent, fitsOtherDiagram, onlyCountsEvents } from '../../notes/user/counted-event';
-import type { CaptionFilter } from '../../notes/user/counted-event';
+import { findCountedEvent, fitsOtherDiagram, onlyCountsEvents } from '../../old-forms/counted-event';
+import type { CaptionFilter } from '../../old-forms/counted-event';
 import { formatEventRule, parseLocationHeading } from '../../notes/user/location-heading';
 import { inDateOrder, pinOf, pinReaderNote } from '../../notes/user/pins';
 import type { ReaderNoteToPin } from '../../notes/user/pins';

@@ -1,6 +1,14 @@
 /** The span links of the vendors' formats join a consumer to its request. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { fingerprintOf } from '../../../src/base/hash';
+import { spanOf } from '../../../src/host/notes/pictures/recording-settings';
+import { eventAt } from '../../../src/notes/remarks/event-address';
+import { locate, parseRunLocation } from '../../../src/notes/user/location';
+import { parseNotesFile } from '../../../src/notes/user/notes-file';
 import { findSpanEvent, keyOfId } from '../../../src/notes/user/span-location';
+import { spanAtEvent } from '../../../src/trace/span-report/event-span';
+import { explainedOf } from '../../../src/trace/span-report/explained';
+import { pinReaderNotes } from '../../../src/workspace/runs/reader-notes';
 import { spanFile } from '../../span-analysis/spans';
 import { arrows, open } from '../drawn';
 
@@ -143,4 +151,29 @@ it('finds the note on a consumer that was stored as a server span', () => {
   const { trace } = open(bytesOf(appInsights(insightsLinks)));
   const event = findSpanEvent(trace, keyOfId({ trace: B, id: 'b1', kind: 'server', role: 'start' }));
   expect(trace.header.nodes[trace.node[event]!]?.id).toBe('billing');
+});
+
+describe('a reference that counts the events of one of the joined traces', () => {
+  const { trace } = open(bytesOf(datadog({ service: 'shop' }, { '_dd.span_links': hexLinks })));
+  const { explanation, idOf } = explainedOf(trace)!;
+  const spanAt = (event: number): string => (event < 0 ? 'none' : idOf!(spanAtEvent(trace, explanation, event)).id);
+  const spanOfNote = (heading: string): string =>
+    spanAt(pinReaderNotes(parseNotesFile(`## ${heading}\n\nWhy?\n`).notes, trace, [])[0]!.event);
+  const FIRST_BEGIN = 'At the first begin on shop with name';
+
+  it.each([
+    ['trace “1001”', '12'],
+    ['trace “1002”', '21'],
+  ])('stays in %s', (part, span) => {
+    expect(spanOfNote(`A step (in ${part}) <!-- ${FIRST_BEGIN} orders -->`)).toBe(span);
+    expect(spanAt(eventAt(trace, `${FIRST_BEGIN} hash:${fingerprintOf('\norders')}`, 'at', part))).toBe(span);
+    const link = parseRunLocation(`step=1&part=${encodeURIComponent(part)}`);
+    const found = link.ok ? locate(link.place, trace) : link;
+    expect(found.ok && spanAt(found.event)).toBe(span);
+    expect(idOf!(spanOf(trace, [`10000-${fingerprintOf('shop orders')}`, 0], part)).id).toBe(span);
+  });
+
+  it('has no step if it names no trace, and fits several', () => {
+    expect(spanOfNote(`${FIRST_BEGIN} orders`)).toBe('none');
+  });
 });

@@ -165,7 +165,7 @@ function restore(explanation: Explanation, saved: SavedSelection | undefined): S
   return moved ?? { spans: [span] };
 }
 
-/** Returns the span that had an index, or undefined if it is gone. Releases up to 0.14.0 saved no key. */
+/** Returns the span that had an index, or undefined if it is gone. A saved state can lack the key. */
 function spanWith({ spans, keys }: Explanation, index: number, key: number | undefined): number | undefined {
   const span = key === undefined || keys === undefined || keys.spans[index] === key ? index : keys.spans.indexOf(key);
   return span >= 0 && span < spans.length ? span : undefined;

@@ -100,7 +100,7 @@ export async function selectedNotesOf(
 
 async function publicNotesOf(run: DrawnRun): Promise<PinnedNotes> {
   const notes = (await remarksOn(run)).filter(({ isPrivate }) => !isPrivate);
-  return { notes, pin: (remarks) => pinRemarks(remarks, run.trace) };
+  return { notes, pin: (remarks) => pinRemarks(remarks, run.trace, run.part) };
 }
 
 function indexIn(pictures: readonly LinkedPicture[], { line, path }: LinkedPicture): number {

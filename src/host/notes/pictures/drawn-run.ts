@@ -22,6 +22,8 @@ export interface DrawnRun {
   readonly name: string;
   readonly title: string;
   readonly trace: Trace;
+  /** The reference to the part of a recording, as the picture stores it. */
+  readonly part?: string | undefined;
   /** The source of every text that the document gets. */
   readonly shared: SharedTrace;
   /** The notes of a scenario. */

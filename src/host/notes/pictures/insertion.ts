@@ -165,9 +165,9 @@ async function missingRemarks(layout: Layout, { run, equalVariants }: Insertion)
   const { links, earlier, place, remarks } = layout;
   const inserted = remarksOnRun(remarks, place.run, links);
   const notes = await remarksOn(run, equalVariants);
-  const local = remarkStatuses(notes, pinRemarks(place.remarks, run.trace));
+  const local = remarkStatuses(notes, pinRemarks(place.remarks, run.trace, run.part));
   const repeats = earlier.length === 0;
-  return remarkStatuses(notes, pinRemarks(inserted, run.trace))
+  return remarkStatuses(notes, pinRemarks(inserted, run.trace, run.part))
     .map((status, k) => ({ ...status, outdated: local[k]!.outdated }))
     .filter((status, k) => !(repeats ? local[k]! : status).isPresent);
 }

@@ -1,6 +1,6 @@
 /** The selection of quotations that an inserted picture remembers. */
 import type { Uri } from 'vscode';
-import { xmlText } from '../../../formats/svg/xml';
+import { drawnQuotations } from '../../../old-forms/masked-picture';
 import type { Quotation } from '../../../sharing/quotations';
 import type { PictureKind } from '../../../notes/user/inserted-picture';
 import type { Trace } from '../../../trace/trace';
@@ -12,8 +12,6 @@ import { offeredQuotations, recordingOf } from './recording-picture';
 import type { Recording } from './recording-picture';
 import { parseSettings } from './recording-settings';
 import type { RecordingPart } from './recording-settings';
-
-const TEXT_ELEMENT = /<text\b.*?<\/text>/gs;
 
 /** The shared copies of one part of a recording. Each picture of the part has its own selection. */
 interface Copies {
@@ -53,20 +51,7 @@ export function copiesOf(uri: Uri, trace: Trace, part: RecordingPart, isLinked: 
   }
 }
 
-/**
- * Returns the keys of the texts that a picture quotes. A release up to 0.15.0 stored none and drew masked texts, so its
- * picture quotes only those of `offered` that it shows whole and unchanged.
- */
+/** Returns the keys of the texts that a picture quotes. */
 export function quotedBy({ svg, marker }: StoredPicture, offered: readonly Quotation[]): readonly string[] {
-  const stored = parseSettings(marker.settings)?.quoted;
-  if (stored !== undefined) return stored;
-  const drawn = withoutSpaces((svg.match(TEXT_ELEMENT) ?? []).join('').replace(/<[^>]*>/g, ''));
-  return offered
-    .filter(({ text }) => text.length <= svg.length && drawn.includes(withoutSpaces(xmlText(text))))
-    .map(({ key }) => key);
-}
-
-/** A picture wraps a text at any space. */
-function withoutSpaces(text: string): string {
-  return text.replace(/\s+/g, '');
+  return parseSettings(marker.settings)?.quoted ?? drawnQuotations(svg, offered);
 }

@@ -1,12 +1,13 @@
 /** What the picture of a recording stores, so that *Refresh* draws the same part in the same view. */
 import { fingerprintOf } from '../../../base/hash';
 import type { Lanes, Times } from '../../../formats/format';
+import { spansWithKey, subtreeKeyOf } from '../../../notes/user/subtree-key';
+import { inCountedOrder } from '../../../old-forms/span-position/find';
+import { spansWithOldKey } from '../../../old-forms/subtree-key';
 import type { PictureScene } from '../../../rpc/picture';
 import { diagramOriginOf } from '../../../trace/authored-diagram';
 import { filePartOf, traceReference } from '../../../trace/file-parts';
-import { sourceFormat } from '../../../trace/origin';
 import { explainedOf } from '../../../trace/span-report/explained';
-import type { Explanation } from '../../../trace/span-report/explanation';
 import type { Trace } from '../../../trace/trace';
 import type { LiveRun } from '../../view/feed';
 
@@ -32,7 +33,7 @@ export interface RecordingSettings extends Pick<
   'spacing' | 'timeDirection' | 'clocks' | 'tree' | 'laneOrder' | 'hiddenLanes' | 'incidentChoice'
 > {
   readonly part: RecordingPart;
-  /** The keys of the selected quotations. Releases up to 0.15.0 stored none. */
+  /** The keys of the selected quotations. A masked picture has none (src/old-forms/masked-picture.ts). */
   readonly quoted?: readonly string[] | undefined;
   /** The unit that the author selected for rows of spans, so that other readers can refresh the picture. */
   readonly durationUnit?: string | undefined;
@@ -50,13 +51,14 @@ export function settingsOf(
   const explanation = explainedOf(trace)?.explanation;
   const origin = diagramOriginOf(trace);
   const branches = origin?.diagram.executions.length === 1 ? undefined : origin?.execution;
+  const reference = explanation
+    ? (explanation.together?.reference ?? traceReference(explanation.summary.trace))
+    : filePartOf(trace)?.reference;
   const part: RecordingPart = {
     files,
-    reference: explanation
-      ? (explanation.together?.reference ?? traceReference(explanation.summary.trace))
-      : filePartOf(trace)?.reference,
+    reference,
     branches: branches && fingerprintOf(branches.name),
-    subtree: explanation && focusSpan !== undefined ? subtreeOf(explanation, focusSpan) : undefined,
+    subtree: explanation && focusSpan !== undefined ? subtreeOf(trace, focusSpan, reference) : undefined,
     times: info.times === 'recorded' ? info.times : undefined,
     lanes: info.lanes === 'services' ? info.lanes : undefined,
   };
@@ -92,59 +94,17 @@ export function parseSettings(json: string): RecordingSettings | undefined {
   }
 }
 
-/** Throws a message for the user if the trace no longer has the span. */
-export function spanOf(trace: Trace, [key, ordinal]: Subtree): number {
-  const { explanation } = explainedOf(trace)!;
-  // Releases up to 0.14.0 hashed a name with its values, which its first event still has.
-  const recordedName = (span: number): string | undefined => {
-    const event = explanation.spans.firstEvent[span]!;
-    const { type, name } = (event < 0 ? {} : trace.detail(event)) as { type?: string; name?: string };
-    return type ?? name;
-  };
-  const span =
-    spansWith(explanation, key)[ordinal] ??
-    spansWith(explanation, key, recordedName)[ordinal] ??
-    (sourceFormat(trace.header) === 'rows' ? spansInOtherUnit(explanation, key, recordedName)[ordinal] : undefined);
+/** Throws a message for the user if the trace no longer has the span. `reference` is that of the picture. */
+export function spanOf(trace: Trace, [key, ordinal]: Subtree, reference?: string): number {
+  const candidates = [spansWithKey(explainedOf(trace)!.explanation, key), ...spansWithOldKey(trace, key)];
+  const spans = candidates.find(({ length }) => ordinal < length) ?? [];
+  const span = inCountedOrder(trace, reference, spans)[ordinal];
   if (span === undefined) throw new Error('the trace no longer has its span');
   return span;
 }
 
-function subtreeOf(explanation: Explanation, span: number): Subtree {
-  const key = spanKeyOf(explanation, span);
-  return [key, spansWith(explanation, key).indexOf(span)];
-}
-
-function spansWith(explanation: Explanation, key: string, nameOf?: (span: number) => string | undefined): number[] {
-  const durationUs = Number.parseInt(key, 10);
-  const spans = Array.from({ length: explanation.spans.length }, (_, span) => span);
-  return spans.filter(
-    (span) => durationOf(explanation, span) === durationUs && spanKeyOf(explanation, span, nameOf?.(span)) === key,
-  );
-}
-
-/** The key can be from another unit of durations: the user has changed it, or release 0.15.0 guessed it. */
-function spansInOtherUnit(
-  explanation: Explanation,
-  key: string,
-  nameOf: (span: number) => string | undefined,
-): number[] {
-  const [storedUs, name] = key.split('-');
-  const hasName = (span: number): boolean =>
-    [undefined, nameOf(span)].some((each) => spanKeyOf(explanation, span, each).endsWith(`-${name}`));
-  const isScaled = (span: number): boolean => {
-    const [short, long] = [Number(storedUs), durationOf(explanation, span)].sort((a, b) => a - b);
-    return [1e3, 1e6, 1e9].some((factor) => Math.abs(long! / factor - short!) <= 1);
-  };
-  return Array.from({ length: explanation.spans.length }, (_, span) => span).filter(
-    (span) => isScaled(span) && hasName(span),
-  );
-}
-
-function spanKeyOf(explanation: Explanation, span: number, recordedName?: string): string {
-  const { texts, service, name } = explanation.spans;
-  return `${durationOf(explanation, span)}-${fingerprintOf(`${texts[service[span]!]} ${recordedName ?? texts[name[span]!]}`)}`;
-}
-
-function durationOf({ spans: { start, end } }: Explanation, span: number): number {
-  return Math.round(end[span]! - start[span]!);
+function subtreeOf(trace: Trace, span: number, reference: string | undefined): Subtree {
+  const { explanation } = explainedOf(trace)!;
+  const key = subtreeKeyOf(explanation, span);
+  return [key, inCountedOrder(trace, reference, spansWithKey(explanation, key)).indexOf(span)];
 }

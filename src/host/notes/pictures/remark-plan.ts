@@ -1,7 +1,7 @@
 /** Plans the letters and the text of the remarks that *Insert* or *Refresh* adds to a place. */
 import { lettersIn } from '../../../formats/svg/letters';
 import { verbatimTextOf } from '../../../notes/markdown/markdown';
-import { identifiedNoteOf, isCounted } from '../../../notes/remarks/counted-remarks';
+import { identifiedNoteOf, isCounted } from '../../../old-forms/counted-remark';
 import { remarkCommentOfNote } from '../../../notes/remarks/decisions';
 import { DocumentDraft } from '../../../notes/remarks/document-draft';
 import type { LinkedPicture } from '../../../notes/remarks/inserted-remarks';
@@ -61,7 +61,7 @@ export async function planRemarks(
 
 /** Pins the remarks of a place. An older remark gets the line identity of its note, also in the draft. */
 async function pinToLines({ remarks }: Place, run: DrawnRun, draft: DocumentDraft): Promise<PinnedRemark[]> {
-  const pinned = pinRemarks(remarks, run.trace);
+  const pinned = pinRemarks(remarks, run.trace, run.part);
   if (run.source === 'scenario' || !pinned.some(isCounted)) return pinned;
   const notes = await remarksOn(run);
   return pinned.map((remark) => {

@@ -40,7 +40,7 @@ export async function planReport(
   return choice === undefined ? undefined : {};
 }
 
-/** A release up to 0.15.0 stored no selection, and its report quoted each text. */
+/** The report of a picture without a stored selection quotes each text. */
 function withdrawsText(before: Look, after: Look): boolean {
   const [earlier, kept = []] = [before, after].map(({ settings }) => parseSettings(settings)?.quoted);
   return earlier === undefined || earlier.some((key) => !kept.includes(key));

@@ -7,7 +7,7 @@ import { NO_PROGRESS, mergeProgress, progressToStore, readProgress } from '../..
 import type { Progress } from '../../../notes/course/progress';
 
 const KEY = 'faultline.readerProgress';
-/** Releases up to 0.9.0 stored the progress in the workspace. */
+/** The state of a workspace can have progress too. It is merged once. */
 const WORKSPACE_KEY = 'faultline.progress';
 const MERGED_KEY = 'faultline.progressMerged';
 

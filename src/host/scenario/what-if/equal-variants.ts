@@ -16,7 +16,7 @@ import { runOf } from './kept-what-if';
 
 /**
  * `run` is a finished what-if of the scenario `source`. File names are not compared, because the user can choose them,
- * and their hash depends on the wording of a release.
+ * and their hash depends on a wording that can change.
  */
 export async function equalVariants(source: Uri, run: LiveRun, cancellation: Cancellation = NEVER): Promise<Uri[]> {
   if (run.info.isWhatIf !== true || run.info.tried !== undefined || run.scenario === undefined) return [];

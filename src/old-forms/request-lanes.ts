@@ -1,12 +1,14 @@
 /**
- * Resolves the references that were stored on a diagram with a lane for each request. Such a lane was called `request 1`.
- * It had one span with the ID `request`, and copies of the request's calls under the ID of its first trace.
+ * A reference into a diagram with a lane for each request. Such a lane had one span with the ID `request`, and copies
+ * of the request's calls under the ID of its first trace.
+ *
+ *     ## On lane `"request 1"` (in trace “4bf92f” with 7a01c3)
  */
-import type { SpanId } from '../../trace/span-report/event-keys';
-import { explainedOf } from '../../trace/span-report/explained';
-import type { Explanation } from '../../trace/span-report/explanation';
-import { requestName } from '../../trace/span-report/together';
-import type { Trace } from '../../trace/trace';
+import type { SpanId } from '../trace/span-report/event-keys';
+import { explainedOf } from '../trace/span-report/explained';
+import type { Explanation } from '../trace/span-report/explanation';
+import { requestName } from '../trace/span-report/together';
+import type { Trace } from '../trace/trace';
 
 /** Returns the IDs that a span may have had on such a lane. */
 export function requestLaneIds({ together, summary, root }: Explanation, span: number, { id }: SpanId): SpanId[] {

@@ -1,9 +1,13 @@
-/** An older remark counts the events of a story or a log. It takes the line identity that its note gets. */
-import type { EventRule } from '../../trace/match';
-import type { PinnedRemark } from './letters';
-import type { Remark } from './remark';
-import { authorKeyOf, parseAddress } from './remark-comment';
-import { isCopiedFrom } from './remark-status';
+/**
+ * A remark on a story or a log whose address only counts events. It takes the line identity that its note gets.
+ *
+ *     At the second send from shop to alice with name hash:da09e3
+ */
+import type { EventRule } from '../trace/match';
+import type { PinnedRemark } from '../notes/remarks/letters';
+import type { Remark } from '../notes/remarks/remark';
+import { authorKeyOf, parseAddress } from '../notes/remarks/remark-comment';
+import { isCopiedFrom } from '../notes/remarks/remark-status';
 
 export function isCounted({ comment }: Pick<PinnedRemark, 'comment'>): boolean {
   const rule = comment && ruleAt(comment.address);

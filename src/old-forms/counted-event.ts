@@ -1,14 +1,16 @@
 /**
- * Resolves a rule that only counts the events of a story or a log, as in “the second send of ok”. An older note or
- * remark has such a rule, and so does a note that was typed. Nothing says in which version of the file it counted, so
- * the count only suggests an event.
+ * A note or a remark on a story or a log without the identity of its line. A typed note has this form too.
+ *
+ *     ## At the second send of ok
+ *
+ * Nothing says in which version of the file the rule counted, so the count only suggests an event.
  */
-import { diagramOriginOf, sameEventIn, wholeDiagramOf } from '../../trace/authored-diagram';
-import { countedMatches, find } from '../../trace/match';
-import type { EventRule } from '../../trace/match';
-import { isSimulation } from '../../trace/origin';
-import { explainedOf } from '../../trace/span-report/explained';
-import type { Trace } from '../../trace/trace';
+import { diagramOriginOf, sameEventIn, wholeDiagramOf } from '../trace/authored-diagram';
+import { countedMatches, find } from '../trace/match';
+import type { EventRule } from '../trace/match';
+import { isSimulation } from '../trace/origin';
+import { explainedOf } from '../trace/span-report/explained';
+import type { Trace } from '../trace/trace';
 
 export interface CountedEvent {
   /** The only event that fits, or else the likely one. -1 if there is none, or if it is in another branch. */
