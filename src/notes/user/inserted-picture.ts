@@ -36,11 +36,8 @@ const KIND_NAMES: { readonly [K in PictureKind]: string } = {
 };
 const CONFLICT_MARKER = /^(?:<{7}|>{7})/m;
 const ROOT_TAG = /^<svg xmlns=/gm;
-/** Matches the text before the first colon of a numbered note. */
-const NOTE_PREFIX = /<\/text><text class="page-note"[^>]*>([^<:]+): /g;
-const BYLINE = /^(?:Reader’s note|\S+|\p{Lu}\S*(?: \p{Lu}\S*)*)$/u;
 
-/** Adds the marker to an exported SVG. Defaults are omitted, so a picture without letters is as in earlier releases. */
+/** Adds the marker to an exported SVG. Defaults are omitted. */
 export function withMarker(svg: string, { source, path, kind, run, letters, settings }: PictureMarker): string {
   const fields = {
     view: kind === 'space-time' ? '' : kind,
@@ -113,16 +110,6 @@ function metadata(name: string, value: string): string {
 /** Whether a picture has conflict markers, or both sides of a conflict. */
 export function hasMergeConflict(svg: string): boolean {
   return CONFLICT_MARKER.test(svg) || (svg.match(ROOT_TAG)?.length ?? 0) > 1;
-}
-
-/**
- * Whether a redrawn picture lacks the readers' notes that earlier releases drew, each after its byline. A note may have
- * been deleted since, so a single word or a capitalized name counts like one of the known `authors`.
- */
-export function losesReaderNotes(before: string, after: string, authors: readonly string[]): boolean {
-  const prefixesIn = (svg: string): string[] => Array.from(svg.matchAll(NOTE_PREFIX), (match) => match[1]!);
-  const kept = new Set(prefixesIn(after));
-  return prefixesIn(before).some((prefix) => !kept.has(prefix) && (authors.includes(prefix) || BYLINE.test(prefix)));
 }
 
 /** Returns the image link and its caption as two paragraphs. An empty caption is omitted. */

@@ -1,7 +1,8 @@
 /** The only writer of inserted pictures and of the text that belongs to them, so no command skips the privacy check. */
 import { EndOfLine, Range, WorkspaceEdit, workspace } from 'vscode';
 import type { DocumentDraft } from '../../../notes/remarks/document-draft';
-import { hasMergeConflict, losesReaderNotes } from '../../../notes/user/inserted-picture';
+import { hasMergeConflict } from '../../../notes/user/inserted-picture';
+import { losesReaderNotes } from '../../../old-forms/picture-with-notes';
 import { editBetween } from '../../../scenario/edit/text-edit';
 import { encodingObstacle } from '../../documents/encoding-guard';
 import { readerNotesOf } from '../../documents/notes-files';
