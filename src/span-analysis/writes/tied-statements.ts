@@ -46,10 +46,8 @@ export function withTiesResolved(graph: SpanGraph, queries: TimedQuery[]): Timed
       return pending[steps.find((step) => pending[step].length > 0) ?? 'work'].pop();
     };
     for (const unit of units.filter(isConnection)) add(unit);
-    // A write may have run just before a BEGIN, or just after a ROLLBACK, and committed by itself. A transaction that
-    // both begins and ends at this time is assumed not to be empty.
-    const hasEnd = pending.end.length > 0;
-    const isDoubtful = state === 'idle' ? pending.begin.length > 0 && !hasEnd : hasEnd;
+    // A write beside a BEGIN may have preceded it, and committed by itself. A transaction that also ends here has it.
+    const isDoubtful = state === 'idle' && pending.begin.length > 0 && pending.end.length === 0;
     for (let unit = takeNext(); unit !== undefined; unit = takeNext()) add(isDoubtful ? unit.map(withDoubt) : unit);
     for (const unit of units.filter(isLast)) add(unit);
   }
