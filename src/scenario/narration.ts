@@ -7,18 +7,36 @@ import type { OutdatedNarration } from '../trace/lesson-types';
 import type { Trace } from '../trace/trace';
 import { introductionOf } from './about';
 import { describesOtherSetup } from './bundled-texts';
-import type { Scenario, ScenarioNote } from './scenario';
+import type { Expectation, Scenario, ScenarioNote } from './scenario';
 
-/** Returns the whole narration, for a run that fails an expectation. Returns undefined if the scenario states nothing. */
-export function refutedNarration(scenario: Scenario): OutdatedNarration | undefined {
-  return outdatedTexts(scenario, 'the scenario’s texts describe another run', () => true);
+/**
+ * Returns the texts that the run refutes. `fails` says whether it fails one of the given expectations. An expectation
+ * that a variant inherits was written for the base's run, so it says nothing about the variant's own texts.
+ */
+export function refutedNarration(
+  scenario: Scenario,
+  fails: (expectations: readonly Expectation[]) => boolean,
+): OutdatedNarration | undefined {
+  const whole = outdatedTexts(scenario, 'the scenario’s texts describe another run', () => true);
+  if (whole === undefined) return undefined;
+  const base = scenario.extended?.find(({ variantTexts }) => variantTexts !== undefined);
+  const inherited = scenario.expect.filter(({ span }) => base !== undefined && span.start >= base.start);
+  const own = scenario.expect.filter((expectation) => !inherited.includes(expectation));
+  if (own.length > 0 && fails(own)) return whole;
+  if (inherited.length === 0 || !fails(inherited)) return undefined;
+  const isOutdated = (text: string): boolean =>
+    !base?.variantTexts?.includes(text.trim()) || hasOtherSetup(scenario, text);
+  return outdatedTexts(scenario, 'the inherited texts describe another run', isOutdated);
 }
 
-/** Returns the texts that were written for another setup. A stale `verdict.setup` dates all texts of its file. */
+/** Returns the texts that were written for another setup. */
 export function narrationOfOtherSetup(scenario: Scenario): OutdatedNarration | undefined {
-  const isOutdated = (text: string): boolean =>
-    scenario.staleVerdictSpan !== undefined || describesOtherSetup(text, scenario.world);
-  return outdatedTexts(scenario, 'texts that were written for another setup', isOutdated);
+  return outdatedTexts(scenario, 'texts that were written for another setup', (text) => hasOtherSetup(scenario, text));
+}
+
+/** A stale `verdict.setup` dates all texts of its file. */
+function hasOtherSetup(scenario: Scenario, text: string): boolean {
+  return scenario.staleVerdictSpan !== undefined || describesOtherSetup(text, scenario.world);
 }
 
 /** Whether the verdict is that of a bundled scenario with another setup. A hash proves that it was stored for this one. */

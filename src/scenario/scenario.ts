@@ -31,6 +31,8 @@ export interface Included {
   readonly start: number;
   /** Span of the `extend` value in the main text. */
   readonly span: Span;
+  /** Set on the nearest base that has another run: the titles, descriptions and notes of the files before it. */
+  readonly variantTexts?: readonly string[];
 }
 
 export type Expectation =

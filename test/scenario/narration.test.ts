@@ -60,6 +60,21 @@ test('a run that fails an expectation keeps only the reader’s note, and the li
   ]);
 });
 
+test.for([
+  ['', ['With a key', 'The retry has a key.', undefined, REMARK, 'My own sentence.']],
+  [', expect: [{ violated: charged-at-most-once }]', ['Request and reply', undefined, undefined, REMARK, undefined]],
+] as const)('only a variant’s own expectation refutes its own texts%s', ([ownExpectation, expected]) => {
+  const text = `faultline: 1
+extend: base.scenario.yaml
+title: With a key
+about: The retry has a key.
+params: { idempotencyKey: true }
+also: { notes: [{ at: { kind: lose }, text: My own sentence. }]${ownExpectation} }
+`;
+  const { scenario } = parseScenario(text, MODELS, { at: 'variant.scenario.yaml', read: () => textWith(false) });
+  expect(shownTexts(scenario!)).toEqual(expected);
+});
+
 test('an expectation over many runs does not refute one run', () => {
   const overRuns = 'rate: { violated: charged-at-most-once, runs: 10, from: 0.5 }';
   expect(shownTexts(scenarioWith(true, overRuns))).toEqual([TITLE, ABOUT, NARRATION, REMARK]);

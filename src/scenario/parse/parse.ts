@@ -18,6 +18,7 @@ import type { ParsedScenario, Scenario, Span } from '../scenario';
 import type { Scope } from '../schema/scope';
 import type { Shape } from '../schema/shape';
 import { nearest } from '../../base/wording/suggest';
+import { withVariantTexts } from './variant-texts';
 import { entryAt, readYaml, valueAt } from './yaml-tree';
 import type { MapTree, Tree } from './yaml-tree';
 import { inheritControls, resolveControls } from './controls';
@@ -97,7 +98,9 @@ export function parseSource(
     ...(controls.length > 0 && { controls }),
     ...(foundBy && { foundBy }),
     ...descriptionOf(about, obsoleteFaults),
-    ...(included.length === 0 ? {} : { extended: included }),
+    ...(included.length === 0
+      ? {}
+      : { extended: withVariantTexts(included, { text, root, notes: resolved.notes, otherRunFrom }) }),
   };
   const inheritedControls = inherited.map(({ item }) => item);
   return { source: { scenario, value, root: ownRoot, inheritedControls }, problems: report.problems() };

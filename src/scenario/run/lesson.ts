@@ -54,10 +54,12 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
   };
 
   function readOutdatedNarration(trace: Trace): OutdatedNarration | undefined {
-    const narration = expect.length === 0 ? undefined : refutedNarration(scenario);
-    const placed = narration && placement();
-    const mayBeRefuted = narration !== undefined && (placed === undefined || 'reason' in placed);
-    return mayBeRefuted && refutesExpectation(expect, world, trace) ? narration : narrationOfOtherSetup(scenario);
+    const refuted = refutedNarration(scenario, (expectations) => {
+      const placed = placement();
+      // A placed verdict has already confirmed the expectations.
+      return (placed === undefined || 'reason' in placed) && refutesExpectation(expectations, world, trace);
+    });
+    return refuted ?? narrationOfOtherSetup(scenario);
   }
 
   function finalViolation(id: string): string | undefined {
