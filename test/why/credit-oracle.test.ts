@@ -20,7 +20,7 @@ const RECOVERY_US = 60_000_000;
 
 /** By the words of a mechanism: an event without which they are false. */
 const REQUIRED_EVENTS: { readonly [words: string]: EventRule } = {
-  'The shop recognizes the retry': { kind: 'deliver', type: 'Charge', nth: 2 },
+  'The server recognizes the retry': { kind: 'deliver', type: 'Charge', nth: 2 },
   'powers off the old leader': { kind: 'crash' },
   'alerts an operator': { kind: 'send', type: 'Alarm' },
   'The storage rejects a write': { kind: 'send', type: 'Rejected' },

@@ -62,7 +62,7 @@ test('an idempotency key keeps its credit if only the second reply is lost', asy
   const original = await openBundled('reply-lost');
   const remedied = (await tryWhatIf(original, param('idempotencyKey', true)))!;
   const { text, kind } = await outcomeEverywhere(original, remedied, lose(remedied, 'Reply', 2));
-  expect(text).toContain('because of an idempotency key. The shop recognizes the retry');
+  expect(text).toContain('because of an idempotency key. The server recognizes the retry');
   // alice’s charge now times out.
   expect(kind).toBe('neutral');
 });

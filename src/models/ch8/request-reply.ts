@@ -206,7 +206,7 @@ const chargedAtMostOnce: Invariant = {
     };
   },
   missingWork: ({ log, params: { idempotencyKey } }) =>
-    idempotencyKey === true && !receivesOrderTwice(log) ? 'the shop receives no repeated request' : undefined,
+    idempotencyKey === true && !receivesOrderTwice(log) ? 'the server receives no repeated request' : undefined,
 };
 
 /** The first operation that returned ok without a charge. A client numbers its orders in the order of invocation. */
@@ -373,7 +373,7 @@ export const model: Model = {
       params: { idempotencyKey: true },
       protects: ['charged-at-most-once'],
       hasActed: answeredTwice('Reply', 'order'),
-      effect: 'The shop recognizes the retry and returns the stored result.',
+      effect: 'The server recognizes the retry and returns the stored result.',
       cost: 'It must store the key atomically with the charge, for as long as a retry can arrive.',
       see: 'ch8/unreliable-networks#idempotency-keys',
       scenario: 'ch8/reply-lost-with-key',

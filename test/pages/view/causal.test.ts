@@ -99,7 +99,9 @@ test('a remedy can be tried, and links to its scenario', async () => {
   await view.page.keyboard.press('v');
   await view.page.getByRole('button', { name: 'Why, and what prevents it' }).click();
   const remedy = view.page.locator('.why-answer .remedies li');
-  expect(await remedy.innerText()).toMatch(/^An idempotency key\.\s+Try it\s+Compare\s+The shop recognizes the retry/);
+  expect(await remedy.innerText()).toMatch(
+    /^An idempotency key\.\s+Try it\s+Compare\s+The server recognizes the retry/,
+  );
   await remedy.getByText('Try it', { exact: true }).click();
   await remedy.getByText('Open the scenario').click();
   await remedy.getByText('Compare', { exact: true }).click();
