@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { lessonWindow } from './lesson-window';
 import { showSource } from './source-window';
+import type { InlayHint } from './walk/fake/values';
 import { Range, TabInputText, Uri } from './walk/fake/values';
 import { FOLDER } from './walk/fake/window';
 
@@ -20,17 +21,24 @@ expect:
 `;
 const STORY = 'sequenceDiagram\n  alice->>shop: Charge\n  %% a comment\n  shop-->>alice: Charged\n';
 
+interface HintProvider {
+  onDidChangeInlayHints(listener: () => void): unknown;
+  provideInlayHints(document: object, range: Range, token?: object): Promise<InlayHint[]>;
+}
+
 async function openText(name: string, text: string, viewType?: string) {
   const { window, settled, page } = await lessonWindow('reply-lost');
   const uri = Uri.file(`${FOLDER}/${name}`);
   await settled(window.disk.write(uri, text));
   if (viewType !== undefined) await settled(window.execute('vscode.openWith', uri, viewType));
   const source = await settled(showSource(window, uri));
-  const hints = async () =>
-    (await settled(window.inlayHints!.provideInlayHints(source.editor.document, new Range(0, 0, 99, 0)))).map(
-      ({ position, label }) => `${position.line + 1}:${position.character} ${label}`,
-    );
-  return { ...source, settled, page, hints };
+  const provider = window.inlayHints as HintProvider;
+  const hints = async () => {
+    const [range, token] = [new Range(0, 0, 99, 0), { isCancellationRequested: false }];
+    const found = await settled(provider.provideInlayHints(source.editor.document, range, token));
+    return found.map(({ position, label }) => `${position.line + 1}:${position.character} ${label}`);
+  };
+  return { ...source, provider, window, uri, settled, page, hints };
 }
 
 describe('the hints', { tags: 'slow' }, () => {
@@ -49,6 +57,23 @@ describe('the hints', { tags: 'slow' }, () => {
       '8:51 no effect: it matches no message',
       '10:31 ✓ as expected',
     ]);
+  });
+
+  test('wait for a pause in the typing, and are then computed once', async () => {
+    const { hints, provider, replace, window, uri } = await openText('mine.scenario.yaml', SCENARIO);
+    await hints();
+    let refreshes = 0;
+    provider.onDidChangeInlayHints(() => refreshes++);
+    window.diagnosed.clear();
+    for (const nth of [1, 2, 3]) {
+      replace(`nth: ${nth}`, `nth: ${nth + 1}`);
+      const nextKey = { isDue: false };
+      window.clock.setTimeout(() => (nextKey.isDue = true), 150);
+      while (!nextKey.isDue) await window.clock.step();
+    }
+    expect(window.diagnosed).not.toContain(uri.path);
+    expect(await hints()).toContain('8:51 no effect: it matches no message');
+    expect([refreshes, window.diagnosed.has(uri.path)]).toEqual([0, true]);
   });
 
   test('use the run of the diagram', async () => {

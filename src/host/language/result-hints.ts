@@ -8,16 +8,19 @@ import { outcomesOf } from '../../scenario/language/lenses';
 import { lineResultsOf } from '../../scenario/results/line-results';
 import type { LineResult } from '../../scenario/results/line-results';
 import { SCENARIO_FILES } from '../documents/scenario-files';
+import { TYPING_PAUSE_MS } from '../scenario/open/open-scenario';
 import type { OpenScenario } from '../scenario/open/open-scenario';
 import type { ScenarioStore } from '../scenario/open/scenario-store';
 
 /** VS Code keeps the previous hints until it gets new ones. That avoids a flicker, but a long run must not keep them. */
-const MAX_WAIT_MS = 300;
+const MAX_WAIT_MS = TYPING_PAUSE_MS + 300;
 const tooltips = new WeakMap<InlayHint, () => string>();
 
 export function registerResultHints(store: ScenarioStore, onError: (error: unknown) => void): Disposable {
   const changed = new EventEmitter<void>();
   const watched = new Map<TextDocument, Disposable>();
+  /** The unanswered requests. They get the latest results, so VS Code need not ask again. */
+  const waiting = new Set<{ readonly open: OpenScenario }>();
   const releaseHidden = (): void => {
     for (const [document, subscription] of watched) {
       if (window.visibleTextEditors.some((editor) => editor.document === document)) continue;
@@ -27,11 +30,17 @@ export function registerResultHints(store: ScenarioStore, onError: (error: unkno
   };
   const provider = languages.registerInlayHintsProvider(SCENARIO_FILES, {
     onDidChangeInlayHints: changed.event,
-    async provideInlayHints(document, range) {
+    async provideInlayHints(document, range, token) {
       const open = store.find(document.uri);
       if (open === undefined) return [];
       if (!watched.has(document)) watched.set(document, watch(open));
-      if (!(await settlesSoon(open))) open.settled().then(() => changed.fire(), onError);
+      const request = { open };
+      waiting.add(request);
+      const isSettled = await settlesSoon(open);
+      waiting.delete(request);
+      // A later edit has cancelled the request, and has its own.
+      if (token.isCancellationRequested) return [];
+      if (!isSettled) open.settled().then(() => changed.fire(), onError);
       return hintsIn(document, range, open);
     },
     // A tooltip that is a string is plain text, so a user's names and values cannot become links or markup.
@@ -49,7 +58,8 @@ export function registerResultHints(store: ScenarioStore, onError: (error: unkno
     return Disposable.from(
       open.show('text'),
       open.changed((change) => {
-        if (change === 'problems' || change === 'run' || change === 'verdicts') changed.fire();
+        const changesHints = change === 'problems' || change === 'run' || change === 'verdicts';
+        if (changesHints && ![...waiting].some((request) => request.open === open)) changed.fire();
       }),
     );
   }

@@ -24,12 +24,10 @@ export interface ParsedText {
   readonly undone: readonly WhatIfStep[];
   readonly isBusy: boolean;
   setWhatIf(steps: readonly WhatIfStep[], undone: readonly WhatIfStep[]): void;
-  edited(): void;
+  /** Parses the text after `delayMs` without another edit. */
+  edited(delayMs: number): void;
   dispose(): void;
 }
-
-/** Debounce delay: long enough to skip keystrokes within a word, and too short to notice. */
-const DEBOUNCE_MS = 60;
 
 /** Starts the first parse. Calls `onParsed` for each new result, and `onEnded` after each attempt. */
 export function parseText(
@@ -63,13 +61,13 @@ export function parseText(
       undone = redoable;
       startParse();
     },
-    edited() {
+    edited(delayMs) {
       if (source.text() !== latest?.written.text) undone = [];
       clearTimeout(timer);
       timer = setTimeout(() => {
         timer = undefined;
         startParse();
-      }, DEBOUNCE_MS);
+      }, delayMs);
     },
     dispose() {
       clearTimeout(timer);
