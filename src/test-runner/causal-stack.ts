@@ -50,7 +50,7 @@ export function causalStackOf(
         origins.set(i, nodeFault === undefined ? undefined : faultSpans[nodeFault]);
       }
       previous = step;
-      const operation = operationOf(trace, step, world.workload);
+      const operation = operationOf(trace, step);
       if (operation !== undefined) origin = workloadSpans[operation];
       const fault = causingFault(trace, step, world.faults);
       origins.set(step, fault === undefined ? origin : faultSpans[fault]);

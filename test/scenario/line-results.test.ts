@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { formatMoment } from '../../src/base/wording/time';
 import type { FaultSpec, WorkloadItem } from '../../src/kernel/api/spec';
 import { MODELS } from '../../src/models/registry';
-import { operationOf } from '../../src/scenario/edit/fault-of-event';
 import { causingFault } from '../../src/scenario/edit/fault-source';
 import type { Files } from '../../src/scenario/parse/extend';
 import { parseScenario } from '../../src/scenario/parse/parse';
@@ -12,7 +11,7 @@ import { lineResultsOf } from '../../src/scenario/results/line-results';
 import { faultEvents } from '../../src/scenario/run/fault-events';
 import { runScenario, runUnjudged } from '../../src/scenario/run/run';
 import type { Scenario, Span } from '../../src/scenario/scenario';
-import { matches } from '../../src/trace/match';
+import { findTrigger, matches } from '../../src/trace/match';
 import { KIND, kindOf, labelOf, nodeOf } from '../../src/trace/trace';
 import type { EventDetails, Trace } from '../../src/trace/trace';
 import { bundledFiles, idOf } from '../bundled';
@@ -34,18 +33,27 @@ function experiment(text: string, files?: Files) {
   };
 }
 
-/** The invocations of an item. If the order does not identify them, the arguments do. */
+/** The invocations of an item, if their triggers or their order identify them. */
 function invocationsOf(index: number, workload: readonly WorkloadItem[], trace: Trace): number[] | undefined {
-  const { client, op } = workload[index]!;
-  const candidates = matches(trace, { kind: 'invoke', node: client, name: op });
-  const items = candidates.map((invoke) => operationOf(trace, invoke, workload));
-  const sharesTrigger = (other: WorkloadItem, at: number): boolean =>
-    at !== index &&
-    other.after !== undefined &&
-    JSON.stringify([other.client, other.op, other.after]) === JSON.stringify([client, op, workload[index]!.after]);
-  return items.includes(undefined) || workload.some(sharesTrigger)
-    ? undefined
-    : candidates.filter((_, k) => items[k] === index);
+  const { after, client, op } = workload[index]!;
+  const invocations = matches(trace, { kind: 'invoke', node: client, name: op });
+  const peers = [...workload.entries()].filter(([, item]) => item.client === client && item.op === op);
+  if (peers.length === 1) return invocations;
+  if (peers.some(([, item]) => item.repeat !== undefined || item.ifRead !== undefined)) return undefined;
+  if (after !== undefined) {
+    const trigger = findTrigger(trace, after);
+    if (peers.some(([k, item]) => k !== index && item.after && findTrigger(trace, item.after) === trigger))
+      return undefined;
+    return invocations.filter((invoke) => trigger >= 0 && trace.cause[invoke] === trigger);
+  }
+  const missed = matches(trace, { kind: 'note' }).map(
+    (note) => (trace.detail(note) as EventDetails['note']).facts?.notInvoked,
+  );
+  const position = peers
+    .filter(([k, item]) => item.after === undefined && !missed.includes(k))
+    .sort(([, a], [, b]) => a.atUs - b.atUs)
+    .findIndex(([k]) => k === index);
+  return invocations.filter((invoke) => trace.cause[invoke]! < 0).filter((_, k) => k === position);
 }
 
 function checkRequest(hint: string, invocations: readonly number[], item: WorkloadItem, trace: Trace): void {

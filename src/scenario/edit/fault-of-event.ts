@@ -2,8 +2,8 @@
  * Maps an event to its source in the scenario: the fault that caused a crash, pause, partition and so on, or the workload
  * item of an invocation.
  */
-import type { FaultSpec, WorkloadItem } from '../../kernel/api/spec';
-import { KIND, kindOf, labelOf, nodeOf } from '../../trace/trace';
+import type { FaultSpec } from '../../kernel/api/spec';
+import { KIND, kindOf, nodeOf } from '../../trace/trace';
 import type { EventDetails, Trace } from '../../trace/trace';
 import { findTrigger } from '../../trace/match';
 import { timedIn } from '../run/timed-fault';
@@ -56,35 +56,12 @@ function isTriggeredBy(
 }
 
 /** Returns the index of the workload item that caused an `invoke` or `return` event. Undefined for other events. */
-export function operationOf(trace: Trace, event: number, workload: readonly WorkloadItem[]): number | undefined {
-  if (!(event >= 0 && event < trace.length)) return undefined;
-  const invoke = trace.kind[event] === KIND.return ? trace.partner[event]! : event;
-  if (invoke < 0 || trace.kind[invoke] !== KIND.invoke) return undefined;
-  const client = nodeOf(trace, invoke);
-  const op = labelOf(trace, invoke);
-  const candidates = workload
-    .map((item, index) => ({ item, index }))
-    .filter(({ item }) => item.client === client && item.op === op);
-  const cause = trace.cause[invoke]!;
-  if (cause >= 0)
-    return candidates.find(({ item: { after } }) => after !== undefined && findTrigger(trace, after) === cause)?.index;
-  // With `repeat` or `ifRead`, the source is known only if there is a single candidate.
-  if (candidates.some(({ item }) => item.repeat !== undefined || item.ifRead !== undefined))
-    return candidates.length === 1 ? candidates[0]!.index : undefined;
-  // A client invokes its operations in time order. One that was skipped because the client was down has a note event.
-  const missed = new Set<number>();
-  let earlierInvokes = 0;
-  for (let i = 0; i < invoke; i++) {
-    if (trace.node[i] !== trace.node[invoke]) continue;
-    if (trace.kind[i] === KIND.invoke && trace.label[i] === trace.label[invoke] && trace.cause[i]! < 0)
-      earlierInvokes++;
-    const skipped =
-      trace.kind[i] === KIND.note ? (trace.detail(i) as EventDetails['note']).facts?.notInvoked : undefined;
-    if (skipped !== undefined) missed.add(skipped);
-  }
-  const invoked = candidates.filter(({ item, index }) => item.after === undefined && !missed.has(index));
-  invoked.sort((a, b) => a.item.atUs - b.item.atUs || a.index - b.index);
-  return invoked[earlierInvokes]?.index;
+export function operationOf({ kind, origin, partner }: Trace, event: number): number | undefined {
+  const invoke = kind[event] === KIND.return ? partner[event]! : event;
+  if (kind[invoke] !== KIND.invoke || origin.kind !== 'simulation') return undefined;
+  for (let use = origin.appliedEntries?.(); use !== undefined; use = use.previous)
+    if (use.list === 'workload' && use.event === invoke) return use.index;
+  return undefined;
 }
 
 /** Returns the start event of the fault that this event starts or ends, or -1. */

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { MODELS } from '../../../src/models/registry';
 import { causingFault } from '../../../src/scenario/edit/fault-source';
 import { faultOf, operationOf } from '../../../src/scenario/edit/fault-of-event';
+import { parseScenario } from '../../../src/scenario/parse/parse';
+import { runUnjudged } from '../../../src/scenario/run/run';
 import type { EventRule } from '../../../src/trace/match';
 import { matches } from '../../../src/trace/match';
 import type { EventDetails } from '../../../src/trace/trace';
@@ -94,30 +97,33 @@ describe('fault that lost a message', () => {
 });
 
 describe('workload item of an invocation', () => {
-  it('is identified by time among items of the same kind', () => {
-    const { trace, draft, event } = chatFixture();
-    const { workload } = draft.scenario.world;
-    const found = [1, 2, 3].map((nth) => operationOf(trace, event({ kind: 'invoke', nth }), workload));
-    expect(found).toEqual([0, 1, 2]);
-    expect(operationOf(trace, event({ kind: 'return', nth: 2 }), workload)).toBe(1);
-    const reordered = [workload[1]!, workload[0]!, workload[2]!];
-    expect(operationOf(trace, event({ kind: 'invoke' }), reordered)).toBe(1);
-    expect(operationOf(trace, event({ kind: 'send' }), workload)).toBeUndefined();
-    expect(operationOf(trace, -1, workload)).toBeUndefined();
+  it('is found among items of the same kind', () => {
+    const { trace, event } = chatFixture();
+    expect([1, 2, 3].map((nth) => operationOf(trace, event({ kind: 'invoke', nth })))).toEqual([0, 1, 2]);
+    expect(operationOf(trace, event({ kind: 'return', nth: 2 }))).toBe(1);
+    expect(operationOf(trace, event({ kind: 'send' }))).toBeUndefined();
+    expect(operationOf(trace, -1)).toBeUndefined();
   });
 
   it('is found when the client was down or paused for an earlier item', () => {
     const down = chatFixture('faults:', '  - crash: { node: ann, at: 0ms, restart: 1ms }');
-    expect(
-      operationOf(down.trace, down.event({ kind: 'invoke', node: 'ann' }), down.draft.scenario.world.workload),
-    ).toBe(1);
+    expect(operationOf(down.trace, down.event({ kind: 'invoke', node: 'ann' }))).toBe(1);
     const paused = chatFixture('faults:', '  - pause: { node: ann, at: 0ms, for: 50ms }');
-    expect(
-      operationOf(
-        paused.trace,
-        paused.event({ kind: 'invoke', node: 'ann', nth: 2 }),
-        paused.draft.scenario.world.workload,
-      ),
-    ).toBe(1);
+    expect(operationOf(paused.trace, paused.event({ kind: 'invoke', node: 'ann', nth: 2 }))).toBe(1);
+  });
+
+  it('is found among items with one trigger', () => {
+    const text = `faultline: 1
+model: request-reply
+nodes: { client: [alice, bob], server: [shop] }
+workload:
+  - { at: 0ms, client: alice, op: charge }
+  - { after: { kind: return, node: alice }, wait: 300ms, client: bob, op: charge }
+  - { after: { kind: return, node: alice }, client: bob, op: charge }
+`;
+    const { scenario, problems } = parseScenario(text, MODELS);
+    expect(problems).toEqual([]);
+    const { trace } = runUnjudged(scenario!);
+    expect(matches(trace, { kind: 'invoke' }).map((invoke) => operationOf(trace, invoke))).toEqual([0, 2, 1]);
   });
 });

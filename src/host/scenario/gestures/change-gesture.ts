@@ -283,7 +283,7 @@ export async function gestureFor(
   }
 
   async function changeOperation(): Promise<Gesture | NotApplicable | undefined> {
-    const operation = operationOf(trace, event, draft.scenario.world.workload);
+    const operation = operationOf(trace, event);
     if (operation === undefined) return { no: 'this event is not an operation in the scenario’s workload' };
     if (command === 'removeOperation') return { do: 'remove-operation', operation };
     const { client, op, after, atUs: nowUs } = draft.scenario.world.workload[operation]!;

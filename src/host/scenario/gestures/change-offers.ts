@@ -26,7 +26,7 @@ export function unavailableCommands(draft: Draft, trace: Trace, point: GesturePo
     const promptsForDuration = command === 'delayMessage' || command === 'duplicateMessage';
     return why === undefined || (promptsForDuration && why.code === 'no-change') ? [] : [command];
   });
-  const operation = operationOf(trace, event, draft.scenario.world.workload);
+  const operation = operationOf(trace, event);
   if (operation === undefined) rejected.push('moveOperation', 'removeOperation');
   if (draft.scenario.world.nodes.length < 2) rejected.push('partitionHere');
   return rejected;

@@ -15,7 +15,7 @@ import { shortList } from './change-gesture';
 /** Returns how far an event can be dragged, or why it cannot be. */
 export function dragLimit(draft: Draft, trace: Trace, event: number): DragLimit {
   if (trace.kind[event] === KIND.invoke) {
-    const operation = operationOf(trace, event, draft.scenario.world.workload);
+    const operation = operationOf(trace, event);
     return operation === undefined
       ? { no: 'this event is not an operation in the scenario’s workload' }
       : { earliestUs: 0 };
@@ -39,7 +39,7 @@ export async function gestureOfDrag(
     }
     case 'operation': {
       const { workload } = draft.scenario.world;
-      const operation = operationOf(trace, drag.event, workload);
+      const operation = operationOf(trace, drag.event);
       if (operation === undefined) return { no: 'this event is not an operation in the scenario’s workload' };
       // Shift by the drag distance, because a busy client may have started later than the scenario specifies.
       return {
