@@ -104,6 +104,10 @@ describe('a tally', () => {
     );
   });
 
+  test('does not call a response at the instant of the quorum late', () => {
+    expect(endingOf(written(3))).toContain('replica-3: counted, replica-1: deciding, replica-2: replied.');
+  });
+
   test('marks the member of both quorums', () => {
     expect(endingOf(lesson('quorum-majority')).match(/\S+: in both/g)).toEqual(Array(2).fill('replica-2: in both'));
   });

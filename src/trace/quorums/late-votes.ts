@@ -1,4 +1,4 @@
-/** Marks the votes and counts that occur after their round has reached its quorum. */
+/** Marks the votes and counts that occur at a later time than the quorum of their round. */
 import { KIND } from '../../kernel/event';
 import type { EventDetail, EventDetails } from '../../kernel/event';
 import type { ChangeSource, EmitChange } from '../state/track-changes';
@@ -13,10 +13,10 @@ export const lateVotes: ChangeSource = { id: 'late-vote', isFor: () => true, kin
 function read(trace: Trace, emit: EmitChange): (i: number, detail: () => EventDetail) => void {
   /**
    * `voted` holds round and candidate of each ballot. `decided` holds the rounds with a quorum, with the candidate if
-   * it counts its own votes.
+   * it counts its own votes. Both map to the time of the first entry.
    */
-  const voted = new Set<string>();
-  const decided = new Set<string>();
+  const voted = new Map<string, number>();
+  const decided = new Map<string, number>();
   return (i, detail) => {
     if (trace.kind[i] === KIND.vote) onVote(i, detail() as EventDetails['vote']);
     else if (trace.kind[i] === KIND.quorum) onQuorum(i, detail() as EventDetails['quorum']);
@@ -25,21 +25,26 @@ function read(trace: Trace, emit: EmitChange): (i: number, detail: () => EventDe
   function onVote(i: number, { round, for: candidate }: EventDetails['vote']): void {
     const key = plainText(round, 200);
     const ballot = `${key} ${candidate}`;
-    if (decided.has(key) || decided.has(ballot)) emit(i, 1);
-    remember(voted, ballot);
+    if (isAfterQuorum(i, key) || isAfterQuorum(i, ballot)) emit(i, 1);
+    remember(voted, ballot, trace.t[i]!);
   }
 
   function onQuorum(i: number, { round, have, need, reached }: EventDetails['quorum']): void {
     if (!reached) return;
-    if (have > need) emit(i, 1);
     const key = plainText(round, 200);
     const counter = trace.header.nodes[trace.node[i]!]!.id;
     // A candidate counts only its own votes, whereas a learner counts those for any value.
-    remember(decided, voted.has(`${key} ${counter}`) ? `${key} ${counter}` : key);
+    const counted = voted.has(`${key} ${counter}`) ? `${key} ${counter}` : key;
+    if (have > need && isAfterQuorum(i, counted)) emit(i, 1);
+    remember(decided, counted, trace.t[i]!);
+  }
+
+  function isAfterQuorum(i: number, round: string): boolean {
+    return trace.t[i]! > (decided.get(round) ?? Infinity);
   }
 }
 
-function remember(rounds: Set<string>, round: string): void {
-  rounds.add(round);
-  if (rounds.size > MAX_TRACKED_ROUNDS) rounds.delete(rounds.values().next().value!);
+function remember(rounds: Map<string, number>, round: string, us: number): void {
+  if (!rounds.has(round)) rounds.set(round, us);
+  if (rounds.size > MAX_TRACKED_ROUNDS) rounds.delete(rounds.keys().next().value!);
 }

@@ -173,6 +173,9 @@ describe('votes', () => {
     ).toEqual([4, 5]);
     expect(late([vote(1, 'a', 'a', 1), vote(2, 'b', 'b', 1), count(3, 'a', 1, 2), vote(4, 'c', 'b', 1)])).toEqual([]);
   });
+  it('are not late at the instant of the quorum', () => {
+    expect(late([count(3, 'a', 1, 2), vote(3, 'c', 'a', 1), count(3, 'a', 1, 3), count(4, 'a', 1, 4)])).toEqual([3]);
+  });
   it('are also late if another node counts them', () => {
     expect(late([vote(1, 'a', 'p', 7), vote(2, 'b', 'p', 7), count(3, 'l', 7, 2), vote(4, 'c', 'p', 7)])).toEqual([3]);
   });

@@ -5,7 +5,10 @@ import { overlapText } from '../labels/quorum-text';
 import { membersOfState, receiverOfSend, requestBeforeSend } from './rounds';
 import type { RoundState, VotingRound } from './rounds';
 
-/** `replied` is a response that the collector has neither counted nor taken as a refusal. */
+/**
+ * `replied` is a response that is neither part of the quorum nor a refusal. It is `late` only if time has passed since the
+ * quorum, because the order of simultaneous responses is arbitrary.
+ */
 type SeatStatus = 'counted' | 'deciding' | 'no reply yet' | 'lost' | 'late' | 'refused' | 'replied';
 
 export interface Seat {
@@ -99,13 +102,15 @@ function decidingVoter({ columns }: Scene, quorum: RoundState, before: RoundStat
 
 function uncountedStatus(scene: Scene, round: VotingRound, name: string, last: number): SeatStatus {
   const { columns } = scene;
-  const { node, partner } = columns;
+  const { node, partner, t } = columns;
   const member = columns.nodeIndex(name);
   const state = round.states.findLast(({ event }) => event <= last);
   if (state?.refused.includes(name) === true) return 'refused';
-  if (state?.granted.includes(name) === true) return 'late';
+  const count = round.states.find(({ event, granted }) => event <= last && granted.includes(name))?.event;
   const reply = round.replies.find((event) => event <= last && node[partner[event]!] === member);
-  if (reply !== undefined) return reply > (quorumOf(round, last)?.event ?? Infinity) ? 'late' : 'replied';
+  const arrival = state?.granted.includes(name) === true ? count : reply;
+  const quorum = quorumOf(round, last);
+  if (arrival !== undefined) return quorum !== undefined && t[arrival]! > t[quorum.event]! ? 'late' : 'replied';
   const request = round.requests.findLast((send) => send <= last && receiverOfSend(scene, send) === member);
   return request !== undefined && isExchangeLost(scene, request, last) ? 'lost' : 'no reply yet';
 }
