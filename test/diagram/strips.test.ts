@@ -350,7 +350,7 @@ describe('a clock', () => {
     const texts = [0, trace.length - 1].map(
       (event) => clockErrorAt(scene, scene.columns.nodeIndex('alice'), event).text,
     );
-    expect(texts).toEqual(['clock 150 ms ahead', 'clock correct']);
+    expect(texts).toEqual(['clock 150 ms ahead', 'clock now correct']);
   });
 
   test('has intervals that overlap without commit wait, and no longer overlap after it', () => {

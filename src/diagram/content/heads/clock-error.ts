@@ -60,8 +60,10 @@ export function clockErrorAt(scene: ClockScene, node: number, event: number): Cl
   if (shortText !== undefined) return { text: `clock ${parts.join(', ')}`, shortText, isWrong: true };
   const bound = `±${formatDuration(uncertainty)}`;
   if (uncertainty > 0) return { text: `clock ${bound}`, shortText: bound, isWrong: false };
+  // The name also stands above the readings from before the clock was set.
+  if (k >= 0) return { text: 'clock now correct', shortText: '', isWrong: false };
   const { role } = header.nodes[node]!;
-  const isCompared = header.nodes.slice(0, MAX_NODES).some((peer, k) => peer.role === role && isEverWrong(scene, k));
+  const isCompared = header.nodes.slice(0, MAX_NODES).some((peer, n) => peer.role === role && isEverWrong(scene, n));
   return { text: isCompared ? 'clock correct' : '', shortText: '', isWrong: false };
 }
 
