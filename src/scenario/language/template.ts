@@ -26,6 +26,7 @@ const SETUP_KEYS = [
   'linearization',
 ];
 const LINEARIZATION_LINE = 'linearization: true # Checks linearizability, and draws when each operation takes effect.';
+const NOTES_LINE = 'notes: # The chapter note of the original. Delete these two lines to let it follow your run.';
 const MAX_EXPECTATIONS = 3;
 const MAX_INLINE_CHARS = 90;
 
@@ -68,7 +69,7 @@ export function newScenarioText(original: Draft, { see, isOfModel = false }: Tem
     ...(expectations.length + checks.items.length === 0 ? [] : ['expect:']),
     ...checks.items.map((item) => `  - ${item} # Faultline checks this property only if the file names it.`),
     ...suggestionLines('Uncomment a line to check it after each run.', expectations.slice(0, MAX_EXPECTATIONS)),
-    ...(see === undefined ? [] : ['notes:', `  - see: ${see}`]),
+    ...(see === undefined ? [] : [NOTES_LINE, `  - see: ${see}`]),
     '',
   ].join('\n');
 }
