@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { goToFragment } from './fragment';
 import { exportedPlayer } from './lessons/exported';
 
-const player = exportedPlayer(['ch8/raft-election']);
+const player = exportedPlayer(['ch8/raft-election', 'ch8/clock-interval-wait']);
 
 test('an ending shows its ring together with a label that is far below it', async () => {
   const page = await player.open('raft-election');
@@ -16,4 +16,17 @@ test('an ending shows its ring together with a label that is far below it', asyn
       return box.top >= stage.top && box.bottom <= stage.bottom;
     });
   await expect.poll(() => Promise.all(['.decisive', '.ring-plate'].map(isInView))).toEqual([true, true]);
+});
+
+test('the ruler of intervals stays in view, and the ring is above it', async () => {
+  const page = await player.open('clock-interval-wait');
+  await page.setViewportSize({ width: 390, height: 800 });
+  await goToFragment(page, 'clock-interval-wait/end');
+  const isInOrder = () =>
+    page.locator('.p-stage').evaluate((stage) => {
+      const [ring, foot] = ['.decisive', '.p-foot'].map((part) => stage.querySelector(part)?.getBoundingClientRect());
+      const { bottom, width } = stage.getBoundingClientRect();
+      return foot && ring && foot.width <= width && ring.bottom <= foot.top && foot.bottom <= bottom + 1;
+    });
+  await expect.poll(isInOrder).toBe(true);
 });

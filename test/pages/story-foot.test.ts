@@ -56,3 +56,14 @@ test('a story that fits only without its foot has none', async () => {
   const steps = await readSteps(await openLesson('clock-step', 'light', 924, 480), 8);
   expect(steps.at(-1)).toMatchObject({ boxes: [], overflowPx: 0 });
 });
+
+test('a low view keeps the ruler of intervals, and scrolls the result above it', async () => {
+  const view = await openLesson('clock-interval-wait', 'light', 620, 595);
+  const steps = await readSteps(view, 8);
+  await view.screenshot('foot-held');
+  expect(steps.at(-1)!.texts).toContain('own intervals do not overlap');
+  expect(steps.at(-1)!.overflowPx).toBeGreaterThan(0);
+  const ring = (await view.page.locator('.diagram .decisive').first().boundingBox())!;
+  const foot = (await view.page.locator('.story-foot:visible').boundingBox())!;
+  expect(ring.y + ring.height).toBeLessThanOrEqual(foot.y);
+});

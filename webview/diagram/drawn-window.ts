@@ -191,7 +191,7 @@ export function createDrawnWindow({
     motion.update();
     discardMotionFrame();
     const whole = isShortStory(state.axis, state.lanes);
-    if (!whole) storyFit.invalidate();
+    if (!whole) storyFit.clear();
     else if (storyFit.update(state.axis, contentOf(run))) {
       state.dirty = true;
       onStoryLayout();

@@ -55,6 +55,7 @@ export function layOutClockRuler(ruler: ClockRuler, area: FootArea): FootPart | 
   const heightPx = TITLE_PX + rows.length * ROW_PX;
   return {
     kind: 'ruler',
+    hasIntervals: rows.some(({ marks }) => marks.some(isInterval)),
     heightPx,
     draw(last) {
       const past = rows.map(({ marks }) => marks.filter(({ event }) => event <= last));

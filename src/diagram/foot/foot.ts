@@ -18,6 +18,7 @@ import type { FootPart } from './text';
 export interface Foot {
   readonly widthPx: number;
   readonly heightPx: number;
+  readonly hasIntervals: boolean;
   /** Returns the foot after the event `last`. It is empty until there is something to show. */
   draw(last: number): SvgNode[];
 }
@@ -28,6 +29,8 @@ const PAD_PX = 8;
 const MAX_WIDTH_PX = 1_000;
 /** A story that summarizes a longer run has no foot, because the view does not hold all of its details. */
 const MAX_EVENTS = 20_000;
+/** The share of a view's height that a foot may take from a diagram that scrolls. */
+const MAX_HELD_SHARE = 0.45;
 
 /** Returns undefined if the story needs no foot, or if the foot is too wide. Only a simulation knows the true time. */
 export function layOutFoot(scene: Scene, moments: Moments | undefined, availablePx: number): Foot | undefined {
@@ -45,10 +48,19 @@ export function layOutFoot(scene: Scene, moments: Moments | undefined, available
   return part && framed(part, widthPx);
 }
 
-function framed({ draw, heightPx, kind }: FootPart, widthPx: number): Foot {
+/**
+ * Whether a foot stays in a view that is too low for it and the whole diagram, which then scrolls above it. Only the ruler
+ * draws intervals as bars, whereas the lanes also show single readings and votes.
+ */
+export function outranksFit({ hasIntervals, heightPx }: Foot, viewPx: number): boolean {
+  return hasIntervals && heightPx <= MAX_HELD_SHARE * viewPx;
+}
+
+function framed({ draw, hasIntervals = false, heightPx, kind }: FootPart, widthPx: number): Foot {
   const box = { left: MARGIN_PX.x, right: widthPx - MARGIN_PX.x, top: MARGIN_PX.y, bottom: MARGIN_PX.y + heightPx };
   return {
     widthPx,
+    hasIntervals,
     heightPx: heightPx + 2 * MARGIN_PX.y,
     draw(last) {
       const { description, nodes } = draw(last);

@@ -14,6 +14,8 @@ export interface FootArea {
 export interface FootPart {
   readonly kind: 'ruler' | 'tallies';
   readonly heightPx: number;
+  /** True if it has uncertainty intervals. */
+  readonly hasIntervals?: boolean;
   /** `description` is the text for a screen reader. */
   draw(last: number): { readonly nodes: readonly SvgNode[]; readonly description: string };
 }

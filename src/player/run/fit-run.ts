@@ -2,6 +2,7 @@
 import { runToEnd } from '../../base/job';
 import { mapPair } from '../../base/pair';
 import type { Pair } from '../../base/pair';
+import { outranksFit } from '../../diagram/foot/foot';
 import type { Foot } from '../../diagram/foot/foot';
 import { isToScale } from '../../diagram/pair/relation';
 import { MAX_ROWS, MIN_ROW_PX } from '../../diagram/placement/short-story';
@@ -18,7 +19,7 @@ export interface ScaledRun extends OpenRun {
   /** The scale at which the lanes fill the width. */
   readonly layoutScale: number;
   readonly layout: StepsLayout | undefined;
-  /** Set if the story has a foot, and space for it. */
+  /** Set if the story has a foot, and space for it. A foot with intervals can stand below rows that scroll. */
   readonly foot?: Foot | undefined;
 }
 
@@ -69,15 +70,28 @@ export function fitRun(run: Run, size: Size, scale: number): ScaledRun {
 
 /** Adds the foot of a story, if its rows can make space for it at the same scale and without omitting a label. */
 export function withFoot(open: ScaledRun, size: Size): ScaledRun {
-  const { labelCount, layout, layoutScale, run, scale, steps, widthPx } = open;
-  const foot = open.layOutFoot(widthPx);
+  const { labelCount, layout, layoutScale, run, scale, steps } = open;
+  const foot = footOf(open, size);
   if (foot === undefined) return open;
   const above = { ...size, heightPx: size.heightPx - foot.heightPx * scale };
   if (fitsIn(open, above)) return { ...open, foot };
   const maxPx = above.heightPx / scale - HEADS_PX;
-  if (steps.length * MIN_ROW_PX > maxPx) return { ...open, foot: undefined };
+  if (steps.length * MIN_ROW_PX > maxPx) return withoutSpace(open, foot, size);
   const tighter = { ...scaled(run, size.widthPx, layoutScale, { ...layout, maxPx }), scale, foot };
-  return fitsIn(tighter, above) && tighter.labelCount >= labelCount ? tighter : { ...open, foot: undefined };
+  return fitsIn(tighter, above) && tighter.labelCount >= labelCount ? tighter : withoutSpace(open, foot, size);
+}
+
+/** For a foot with intervals, an enlarged story is laid out smaller. At the min scale, its rows scroll above the foot. */
+function withoutSpace(open: ScaledRun, foot: Foot, size: Size): ScaledRun {
+  if (!outranksFit(foot, size.heightPx)) return { ...open, foot: undefined };
+  const scale = Math.max(MIN_SCALE, size.heightPx / (open.heightPx + HEADS_PX + foot.heightPx));
+  if (scale >= open.scale) return { ...open, foot };
+  const smaller = scaled(open.run, size.widthPx, scale, open.layout);
+  return { ...smaller, foot: footOf(smaller, size) };
+}
+
+function footOf({ layOutFoot, scale, widthPx }: ScaledRun, size: Size): Foot | undefined {
+  return layOutFoot(Math.min(widthPx, size.widthPx / scale));
 }
 
 function showsEnding({ heightPx }: ScaledRun, size: Size): boolean {
@@ -124,7 +138,7 @@ export function fitEndingWithFoot(open: ScaledRun, size: Size): ScaledRun {
   if (whole.scale < open.scale) return withFoot(whole, size);
   if (open.foot === undefined) return whole;
   const scale = Math.min(open.scale, size.heightPx / (open.heightPx + HEADS_PX + open.foot.heightPx));
-  return scale >= MIN_SCALE ? { ...open, scale } : { ...open, foot: undefined };
+  return scale >= MIN_SCALE ? { ...open, scale } : withoutSpace(open, open.foot, size);
 }
 
 /** Spaces the rows of a short story for the height of `size`. Labels are omitted only to fit it at the min scale. */

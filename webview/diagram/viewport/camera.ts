@@ -16,6 +16,8 @@ export interface Camera {
   /** Viewport size along the time axis and across the lanes: height and width, swapped when time runs rightward. */
   readonly alongPx: number;
   readonly acrossPx: number;
+  /** `alongPx` with the part that is covered. */
+  readonly fullAlongPx: number;
   /** Viewport offset in pixels, along the time axis and across the lanes. */
   readonly along: number;
   readonly across: number;
@@ -25,6 +27,8 @@ export interface Camera {
   /** True if time runs rightward. Changing the direction scrolls back to the first lane. */
   readonly rightward: boolean;
   setRightward(rightward: boolean): void;
+  /** Excludes the end of the viewport, which a foot covers, from `alongPx`. It takes effect with `setContent`. */
+  setCoveredPx(px: number): void;
   /** Reads the size before the observer reports it. This forces a layout, and does not call `onResize`. */
   measure(): void;
   /** Sets the size of the whole diagram, along the time axis and across the lanes. */
@@ -51,6 +55,7 @@ export function createCamera(
   const scroll = createScrollModel();
   let widthPx = 0;
   let heightPx = 0;
+  let coveredPx = 0;
   let across = 0;
   let rightward = false;
   let canvasHeight = -1;
@@ -70,7 +75,8 @@ export function createCamera(
       onMove();
     },
   );
-  const alongPx = (): number => (rightward ? widthPx : heightPx);
+  const fullAlongPx = (): number => (rightward ? widthPx : heightPx);
+  const alongPx = (): number => Math.max(0, fullAlongPx() - coveredPx);
   const acrossPx = (): number => (rightward ? heightPx : widthPx);
 
   new ResizeObserver(() => {
@@ -113,6 +119,9 @@ export function createCamera(
     get alongPx() {
       return alongPx();
     },
+    get fullAlongPx() {
+      return fullAlongPx();
+    },
     get acrossPx() {
       return acrossPx();
     },
@@ -140,13 +149,14 @@ export function createCamera(
       view.scrollTop = 0;
       view.scrollLeft = 0;
     },
+    setCoveredPx: (px) => void (coveredPx = px),
     measure() {
       ({ widthPx, heightPx } = innerSizeOf(view));
       if (widthPx > 0) handled = { widthPx, heightPx };
     },
     setContent(totalPx, contentAcrossPx) {
       scroll.resize(totalPx, alongPx());
-      const along = Math.max(alongPx(), scroll.canvasPx);
+      const along = Math.max(fullAlongPx(), scroll.canvasPx + coveredPx);
       const totalAcrossPx = Math.max(acrossPx(), contentAcrossPx);
       const [width, height] = rightward ? [along, totalAcrossPx] : [totalAcrossPx, along];
       const resized = height !== canvasHeight || width !== canvasWidth;

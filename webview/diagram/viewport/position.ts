@@ -155,7 +155,7 @@ export function createViewportPosition({
   }
 
   function effectiveView(): ViewState {
-    return { ...store.view, rowPx: rowPxFor(store.view, store.visible.moments, camera.alongPx) };
+    return { ...store.view, rowPx: rowPxFor(store.view, store.visible.moments, camera.fullAlongPx) };
   }
 
   /** Returns false, and keeps the old layout, while the new axis is not available yet. */

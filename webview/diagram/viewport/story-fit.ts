@@ -2,7 +2,7 @@
 import { nearestEvent, yOf } from '../../../src/diagram/layout/axis';
 import { fitStory, fitStoryAbove, storyLanes } from '../../../src/diagram/fit';
 import type { FitOptions } from '../../../src/diagram/fit';
-import { layOutFoot } from '../../../src/diagram/foot/foot';
+import { layOutFoot, outranksFit } from '../../../src/diagram/foot/foot';
 import type { Foot } from '../../../src/diagram/foot/foot';
 import { withOutset } from '../../../src/diagram/layout/lanes';
 import type { Lanes } from '../../../src/diagram/layout/lanes';
@@ -19,7 +19,7 @@ import type { ViewAxis } from './scale';
 /** A short story that is fitted to the height `maxPx`. */
 export interface FittedStory extends FitOptions {
   readonly maxPx: number;
-  /** Set if the story has a foot, and its rows end above it. */
+  /** Set if the story has a foot, and its rows end or scroll above it. */
   readonly foot?: Foot | undefined;
 }
 
@@ -31,6 +31,8 @@ export interface StoryFit {
   /** Updates `state.axis` if its inputs have changed. Returns true if it has laid the story out again. */
   update(axis: ViewAxis, options: Omit<FitOptions, 'axis'>): boolean;
   invalidate(): void;
+  /** Drops the layout and its foot, for a diagram that is no short story. */
+  clear(): void;
 }
 
 export function createStoryFit(store: Store, camera: Camera, laneSizer: LaneSizer, state: DiagramState): StoryFit {
@@ -42,6 +44,12 @@ export function createStoryFit(store: Store, camera: Camera, laneSizer: LaneSize
 
   return {
     invalidate,
+    clear() {
+      invalidate();
+      if (camera.alongPx === camera.fullAlongPx) return;
+      camera.setCoveredPx(0);
+      laneSizer.fit(state.axis!);
+    },
     get story() {
       return fitted === state.axis ? latest : undefined;
     },
@@ -49,25 +57,27 @@ export function createStoryFit(store: Store, camera: Camera, laneSizer: LaneSize
       if (fitted !== undefined) apply(fitted, withRowYs(fitted, ys).offsets);
     },
     update(axis, options) {
-      const maxPx = store.view.rowPx === DEFAULT_VIEW.rowPx ? camera.alongPx : Infinity;
-      const key = `${maxPx} ${options.lanes.widthPx} ${options.lanes.gutterPx} ${options.contentWidthPx} ${options.clocks.kind} ${options.scene.seenBy?.name}`;
+      const maxPx = store.view.rowPx === DEFAULT_VIEW.rowPx ? camera.fullAlongPx : Infinity;
+      const key = `${maxPx} ${camera.fullAlongPx} ${options.lanes.widthPx} ${options.lanes.gutterPx} ${options.contentWidthPx} ${options.clocks.kind} ${options.scene.seenBy?.name}`;
       if (axis === fitted && key === fittedKey) return false;
       const unfitted = { ...axis, offsets: undefined };
       state.lanes = lanesOf({ ...options, axis: unfitted });
       const story = { ...options, lanes: state.lanes, axis: unfitted };
-      const foot = footOf(story, maxPx);
-      const above = foot && fitStoryAbove(foot.heightPx, story, maxPx);
+      const foot = footOf(story);
+      const above = foot && maxPx < Infinity ? fitStoryAbove(foot.heightPx, story, maxPx) : undefined;
       const spaced = above ?? fitStory(story, maxPx);
-      latest = { ...story, axis: spaced, maxPx, foot: above && foot };
+      const hasFoot = foot !== undefined && (above !== undefined || outranksFit(foot, camera.fullAlongPx));
+      latest = { ...story, axis: spaced, maxPx, foot: hasFoot ? foot : undefined };
+      camera.setCoveredPx(latest.foot?.heightPx ?? 0);
       fittedKey = key;
       apply(axis, spaced.offsets);
       return true;
     },
   };
 
-  /** A foot would cover a diagram that scrolls in any direction, and the lanes of one whose time runs rightward. */
-  function footOf({ axis, lanes, rightward, scene }: FitOptions, maxPx: number): Foot | undefined {
-    const hasSpace = !rightward && maxPx < Infinity && lanes.widthPx <= camera.acrossPx;
+  /** A foot would cover the scroll bar of lanes that pan, and the lanes of a diagram whose time runs rightward. */
+  function footOf({ axis, lanes, rightward, scene }: FitOptions): Foot | undefined {
+    const hasSpace = !rightward && lanes.widthPx <= camera.acrossPx;
     return hasSpace ? layOutFoot(scene, axis.moments, camera.acrossPx) : undefined;
   }
 

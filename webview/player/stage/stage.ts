@@ -197,7 +197,8 @@ export function sentenceBar(open: OpenRun, phrase?: string, isInColumn = false):
 function reveal(stage: HTMLElement, open: ScaledRun, step: number): void {
   const { scale } = open;
   const { y, futureY, xs } = open.steps[step]!;
-  const roomPx = stage.clientHeight - HEADS_PX * scale;
+  const footPx = (open.foot?.heightPx ?? 0) * scale;
+  const roomPx = stage.clientHeight - HEADS_PX * scale - footPx;
   const [from, to] = [Math.min(...xs), Math.max(...xs)];
   const centre = (to - from + open.lanePx) * scale <= stage.clientWidth ? (from + to) / 2 : xs[0]!;
   const [markerTop, markerBottom] = [(y - MARKER_PX / 2) * scale, (y + MARKER_PX / 2) * scale];
@@ -206,7 +207,7 @@ function reveal(stage: HTMLElement, open: ScaledRun, step: number): void {
   // A changed run is drawn whole, and the label of a lasting fault can be at its bottom.
   const showsBottom = open.run.whatIf?.verdict !== undefined && (open.heightPx - y) * scale < roomPx / 2;
   const showingAhead = (showsBottom ? open.heightPx : aheadY) * scale - roomPx;
-  const showingResult = step === ringStepOf(open) ? topShowingResult(stage) : -Infinity;
+  const showingResult = step === ringStepOf(open) ? topShowingResult(stage) + footPx : -Infinity;
   const target = {
     top: Math.min(markerTop, Math.max(showingAhead, showingResult)),
     left: centre * scale - stage.clientWidth / 2,
