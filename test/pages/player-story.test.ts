@@ -1,5 +1,5 @@
 // @module-tag slow
-/** The starter *Draw a story* in the exported player. */
+/** The starter *Write a sequence diagram* in the exported player. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '../bundled';

@@ -1,4 +1,7 @@
-/** “Step through my Mermaid diagram” and “Draw a story”: opens the source of a sequence diagram beside the diagram. */
+/**
+ * “Step through my Mermaid diagram” and “Write a sequence diagram”: opens the source of a sequence diagram beside the
+ * diagram.
+ */
 import { QuickPickItemKind, Uri, ViewColumn, commands, window, workspace } from 'vscode';
 import type { QuickPickItem } from 'vscode';
 import { STORY_STARTER } from '../../../scenario/starters';
