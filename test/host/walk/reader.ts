@@ -52,7 +52,7 @@ const EXPORTED_WITHOUT_GIT =
   /^Exported page\.html: \d+ pages?\. Could not check the global ignore rules[^.]*\. The default ignore files apply\.(?: Included: |$)/;
 /** An edit of a setup hides its stored verdict, which an export reports. */
 const HIDDEN_VERDICT =
-  / Scenario “[^”]+”, line \d+: the verdict is not shown: it was stored for another setup\.[^.]*\./g;
+  / Scenario “[^”]+”, line \d+: the verdict is not shown: it was (?:stored for|written for a bundled scenario with) another setup\.[^.]*\./g;
 /** A later fault can prevent the message or the node that an earlier one selects, which an export also reports. */
 const UNUSED_FAULT = / Scenario “[^”]+”, line \d+: this fault (?:matched no message|had no effect).*?\.(?= |$)/g;
 const EXPORTED_WITHOUT_WARNING = /^Exported page\.html: \d+ pages?\.(?: Included: |$)/;
