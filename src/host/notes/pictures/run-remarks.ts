@@ -33,8 +33,9 @@ export async function remarksOn(run: DrawnRun, equalVariants: readonly Uri[] = [
     })),
   );
   const offered = withoutOtherParts(pinned, trace)
-    // A missing diagram may have been edited, but a missing trace id is another request.
-    .filter(({ part }) => explainedOf(trace) === undefined || relationTo(trace, part) === 'own')
+    // A missing diagram may have been edited, but a missing trace id is another request. A note on a span belongs to
+    // each diagram that has the span.
+    .filter(({ part, event }) => event >= 0 || explainedOf(trace) === undefined || relationTo(trace, part) === 'own')
     .filter(({ text = '', event }) => remarkBody(text) !== '' && (event < 0 || run.includes(event)))
     .filter(({ isOwn, isPrivate }) => isOwn || !isPrivate);
   if (offered.length === 0) return [];
