@@ -5,6 +5,8 @@ import { runLinkOf } from '../user/run-link';
 /** Matches “Figure 8-4. Title” and “Рис. 2”, but not the sentence “Figure 8-4 shows …”. */
 const FIGURE_LABEL = /^(?:figure|fig\.|рисунок|рис\.) ?\d+(?:[-.]\d+)?(?:[.:]?$|[.:] | [-–—] )/i;
 
+export const SOURCE_LABEL = 'Source: ';
+
 /** Returns the index among the children of `tokens[at]` at which a caption starts. The caption ends with them. */
 export function captionStartAt(tokens: readonly Token[], at: number): number | undefined {
   if (tokens[at - 1]?.type !== 'paragraph_open') return undefined;
@@ -15,6 +17,13 @@ export function captionStartAt(tokens: readonly Token[], at: number): number | u
   if (previous?.type === 'fence') return isLinkToRunOf(previous, children) ? 0 : undefined;
   const last = previous?.children?.findLast(isContent);
   return last !== undefined && isImage(last) && isPictureCaption(children) ? 0 : undefined;
+}
+
+/** Returns whether the paragraph at `tokens[at]` links to a recording. Inserted notes can separate it from its picture. */
+export function isSourceLineAt(tokens: readonly Token[], at: number): boolean {
+  if (tokens[at]?.type !== 'paragraph_open') return false;
+  const content = (tokens[at + 1]!.children ?? []).filter(isContent);
+  return isWrappedIn('em', content) && content[1]?.content === SOURCE_LABEL && content[2]?.type === 'link_open';
 }
 
 export function isImage({ type, content }: Token): boolean {

@@ -5,13 +5,13 @@ import type { ClusterFinding, ClusterReport } from '../../trace/cluster/report';
 import type { SharedExplanation, SharedTrace } from '../../trace/shared-trace';
 import { MAX_FINDINGS, reportBodyMarkdown } from '../../trace/span-report/report';
 import { countText } from '../../base/wording/count';
+import { SOURCE_LABEL } from '../markdown/captions';
 import { inlineText } from '../markdown/inline';
 import { quoteOf } from '../markdown/inserted-quotes';
 import { parseMarkdown } from '../markdown/markdown';
 import { literalText } from '../markdown/markdown-text';
 import { quoteFingerprint } from './inserted-remarks';
 
-const LINK_LABEL = 'Source: ';
 export const REPORT_LABEL = 'Report (';
 
 /**
@@ -36,14 +36,14 @@ export function isReport([first]: readonly Block[]): boolean {
 
 /** The links are a caption, because an export embeds the whole recording of a link that is its own paragraph. */
 export function recordingLinks(files: readonly { readonly name: string; readonly href: string }[]): string {
-  return `*${LINK_LABEL}${files.map(({ name, href }) => `[${literalText(name)}](${href})`).join(', ')}*`;
+  return `*${SOURCE_LABEL}${files.map(({ name, href }) => `[${literalText(name)}](${href})`).join(', ')}*`;
 }
 
 export function isRecordingLink(block: Block): boolean {
   return (
     block.kind === 'paragraph' &&
     block.inline[0]?.kind === 'emphasis' &&
-    inlineText(block.inline).startsWith(LINK_LABEL)
+    inlineText(block.inline).startsWith(SOURCE_LABEL)
   );
 }
 

@@ -1,6 +1,6 @@
 /** Plans the edit that puts a picture into Markdown: below a line, or in place of an image link. */
 import type { Token } from 'markdown-it';
-import { captionStartAt } from '../markdown/captions';
+import { captionStartAt, isSourceLineAt } from '../markdown/captions';
 import { isInsertedQuoteAt } from '../markdown/inserted-quotes';
 import { parseInline, parseMarkdown } from '../markdown/markdown';
 import { commentAfterLine } from '../markdown/obsidian-comments';
@@ -31,6 +31,7 @@ const LINE_BREAK = /\r\n|[\r\n]/;
 const START_OF_FILE: InsertionPoint = { line: -1, indent: '' };
 /** A blank line after such a line would end its list item. */
 const EMPTY_ITEM = /^\s*(?:(?:[-+*]|\d{1,9}[.)])(?:\s+|$))+$/;
+const DECISION_COMMENT = /^\s*<!--\s+faultline\s/;
 const IMAGE_LINK = /!\[(?:\\.|[^\\[\]])*\]\((?:[^()]|\([^()]*\))*\)/g;
 
 /** `text` starts with the result of `pictureMarkdown`. It goes after the diagrams that the line already has. */
@@ -126,8 +127,15 @@ export function insertionPoint(markdown: string, line: number): InsertionPoint {
 
 function afterTexts(tokens: readonly Token[], lines: readonly string[], block: Token | number): InsertionPoint {
   const next = blockFrom(tokens, typeof block === 'number' ? block + 1 : block.map![1]);
-  const isAttached = captionStartAt(tokens, next + 1) === 0 || isInsertedQuoteAt(tokens, next);
+  const isAttached = captionStartAt(tokens, next + 1) === 0 || isInsertedTextAt(tokens, next);
   return isAttached ? afterTexts(tokens, lines, tokens[next]!) : pointAfter(tokens, lines, block);
+}
+
+/** The comments with the decisions about private notes stand between the notes of a recording and its link. */
+function isInsertedTextAt(tokens: readonly Token[], at: number): boolean {
+  if (tokens[at]?.type === 'html_block' && DECISION_COMMENT.test(tokens[at].content))
+    return isInsertedTextAt(tokens, at + 1);
+  return isInsertedQuoteAt(tokens, at) || isSourceLineAt(tokens, at);
 }
 
 /** Moves a point past the inserted diagrams that follow it in the same list item. */

@@ -139,3 +139,13 @@ test('generated Markdown parses as before around a picture and a summary', { tag
   );
   await fc.assert(property, { numRuns: scaled(5_000, 400), seed: RUN_SEED });
 });
+
+test.each(['*Source: [a.json](a.json#step=0)*', '<!-- faultline publish 3fa2c1 -->\n\n_Source: [a.json](a.json)_'])(
+  'a second picture of a recording follows the notes, the link and the report of the first: %j',
+  (link) => {
+    const blocks = ['![Timeline: a](a.faultline.svg)', '> **A · Anna:** Slow.', link, '> **Report (a):** 8 spans'];
+    const markdown = ['# Review', ...blocks].join('\n\n');
+    for (const line of [0, 2, 4])
+      expect(edited(markdown, insertionBelow(markdown, line, 'NEW'))).toBe(`${markdown}\n\nNEW\n`);
+  },
+);
