@@ -21,7 +21,7 @@ const spansOf = (name: string): readonly Span[] => spanFile(recorded(`${name}.ot
 /** Returns what the report says about the writes. */
 function claimOf(spans: readonly Span[]): 'twice' | 'once' | 'unknown' {
   const text = analyze(spans).findings.map(findingText).join('\n');
-  const [isTwice, isOnce] = [/was written (?:twice|\d)/.test(text), text.includes('One write seen')];
+  const [isTwice, isOnce] = [/was written (?:at least )?(?:twice|\d)/.test(text), text.includes('One write seen')];
   expect(isOnce && /twice/.test(text), text).toBe(false);
   return isTwice ? 'twice' : isOnce ? 'once' : 'unknown';
 }

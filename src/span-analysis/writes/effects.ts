@@ -47,7 +47,8 @@ export function effectsOf(graph: SpanGraph, writes: Writes, coverage: Coverage):
       const written = [...(certain.get(key)?.values() ?? [])].find(({ size }) => size > 1);
       const shown = written ?? runs;
       const verdict = written === undefined ? uncertainVerdict(runs) : 'written-twice';
-      repeated.push({ ...writes.describe([...shown.values()]), executions: [...runs.keys()], verdict });
+      const write = writes.describe([...shown.values()]);
+      repeated.push({ ...write, executions: [...runs.keys()], runs: [...runs.values()], verdict });
     }
     const severity = ({ verdict }: RepeatedOperation): number => VERDICTS[verdict].severity;
     repeated.sort((a, b) => severity(b) - severity(a) || start[a.spans[0]!]! - start[b.spans[0]!]!);

@@ -454,6 +454,8 @@ export interface Write extends Named {
 /** `spans` has one span for each execution. Of a write that was written twice, it has only the committed ones. */
 export interface RepeatedOperation extends Write {
   readonly executions: readonly number[];
+  /** The span in each execution, including those that may not have been committed. */
+  readonly runs: readonly number[];
   readonly verdict: Verdict;
 }
 

@@ -1,5 +1,5 @@
 /** What a finding states about each of its spans. */
-import type { Finding, RetryFinding, SpanError, SpanTable, Write } from './explanation';
+import type { Finding, RepeatedOperation, RetryFinding, SpanError, SpanTable } from './explanation';
 
 interface FailedSpans {
   readonly spans: readonly number[];
@@ -46,6 +46,6 @@ export function numberedAttempts({ spans, nested, delivery, queued }: RetryFindi
 }
 
 /** The finding has the order of the attempts, but the first attempt may write last. */
-export function runsInOrder({ start }: SpanTable, { spans }: Write): number[] {
-  return spans.toSorted((a, b) => start[a]! - start[b]!);
+export function runsInOrder({ start }: SpanTable, { runs }: RepeatedOperation): number[] {
+  return runs.toSorted((a, b) => start[a]! - start[b]!);
 }

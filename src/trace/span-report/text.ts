@@ -450,8 +450,10 @@ function withoutMessageLabel<F extends Finding>(finding: F): F {
 }
 
 /** Returns the verdict on an operation with its count: `written 3 times`. */
-export function verdictWords({ verdict, spans }: RepeatedOperation): string {
-  return VERDICTS[verdict].words(timesText(spans.length));
+export function verdictWords({ verdict, spans, runs }: RepeatedOperation): string {
+  // No span shows that the other runs were undone.
+  const bound = runs.length > spans.length ? 'at least ' : '';
+  return VERDICTS[verdict].words(bound + timesText(spans.length));
 }
 
 /** Adds a verdict with a sentence for each repeated operation. It is a warning unless all may be idempotent. */

@@ -19,7 +19,8 @@ function pictureOf(spans: readonly SpanSketch[], changes: (own: Explanation) => 
   });
   const errors = calls.flatMap(({ reason, furtherReason }) => reason ?? furtherReason ?? []);
   const coloured = calls.filter(({ isContext }) => !isContext).map(({ span }) => spanLabel(own.spans, span));
-  return { ...result!, errors, coloured, explanation };
+  const ordinals = calls.flatMap(({ ordinal }) => ordinal ?? []);
+  return { ...result!, errors, coloured, ordinals, explanation };
 }
 
 const query = (sql: string, start: number, rest: Partial<SpanSketch>, system = 'postgresql'): SpanSketch =>
@@ -121,4 +122,20 @@ it.each([
   ]);
   expect([opensAsSequence(explanation), label === 'arrives after the failure']).toEqual([isMarked, isMarked]);
   expect(sentence.endsWith('Its replies message reached web 400 ms later.')).toBe(isMarked);
+});
+
+it('draws and numbers each run of a write, also one whose handler failed afterwards', () => {
+  const spans: SpanSketch[] = [ROOT];
+  for (const [n, status] of [503, 200, 200].entries()) {
+    const [start, http] = [1000 * n + 10, { 'http.method': 'POST', 'http.url': 'http://bank/charges' }];
+    const served = { failed: n === 0, attributes: { ...http, 'http.status_code': status } };
+    const outcome = n === 1 ? { failed: true, message: 'request timed out', attributes: http } : served;
+    const client = spans.push(call('POST', start, start + 500, { peer: undefined, ...outcome })) - 1;
+    const ms = [start + 5, start + (n === 1 ? 900 : 490)] as const;
+    const parent = spans.push({ on: 'bank', kind: 'server', name: 'POST /charges', parent: client, ms, ...served }) - 1;
+    spans.push(query('INSERT INTO charges VALUES (1)', start + 10, { on: 'bank', parent }));
+  }
+  const { label, sentence, ordinals } = pictureOf(spans);
+  expect([label, ordinals]).toEqual(['INSERT charges: written at least twice', [1, 2, 3]]);
+  expect(sentence).toContain('INSERT charges ran 3 times, and was written at least twice.');
 });
