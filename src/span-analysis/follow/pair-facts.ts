@@ -100,7 +100,8 @@ function isSameThing(a: StoreUse, b: StoreUse, { kindName }: IdentifierIndex, fo
 function writeAfterOlderRead(late: StoreUse, pair: Pair): OrderFact | undefined {
   const { own, other, gap } = pair;
   const { isKeyValue } = late.store;
-  if (!isWrite(late) || (isKeyValue && late.effect !== 'update') || onlyFillsCaches(other)) return undefined;
+  const mayOverwrite = isKeyValue ? late.effect === 'update' : late.effect !== 'other';
+  if (!isWrite(late) || !mayOverwrite || onlyFillsCaches(other)) return undefined;
   // A request that deletes a key declares that its writes change the value, whatever things the two requests name.
   const beside = writesBeside(late, pair);
   const isInvalidation = (use: StoreUse): boolean =>

@@ -15,6 +15,7 @@ import type { Call, Period } from '../overlaps/sessions';
 import { isStoreCall, storeOf } from '../overlaps/store';
 import type { Store } from '../overlaps/store';
 import type { Target } from '../overlaps/targets';
+import { isAtomicUpdate } from '../statements/atomic-updates';
 import type { ListedTrace } from '../trace-list';
 import { firstMentionTimes, itemsOfCalls, loopItems } from './loop-items';
 import { requestIdentifiers, requestSubjects } from './request-identifiers';
@@ -23,7 +24,7 @@ import { soleRecords } from './sole-records';
 /** One successful call on one table or key. */
 export interface StoreUse extends Period {
   readonly span: Span;
-  /** An `update` can overwrite a value. An `other` write cannot: it counts, appends or sets an expiry. */
+  /** An `update` can overwrite a value. An `other` write cannot: it counts, appends, compares and sets, or sets an expiry. */
   readonly effect: 'read' | 'lock' | 'insert' | 'update' | 'delete' | 'other';
   readonly store: Store;
   readonly target: Target;
@@ -135,6 +136,7 @@ function endingOf({ span, from, to }: Call): StoreUse['ending'] {
 
 function effectOf({ kind, label }: TargetAccess, span: Span): StoreUse['effect'] {
   if (kind !== 'write') return kind;
+  if (isAtomicUpdate(span)) return 'other';
   if (/^insert/i.test(label)) return UPSERT.test(factsOf(span).db?.query ?? '') ? 'update' : 'insert';
   return OVERWRITING_VERB.test(label) ? 'update' : DELETING_VERB.test(label) ? 'delete' : 'other';
 }

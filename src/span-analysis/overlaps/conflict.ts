@@ -6,6 +6,7 @@ import { durationOf } from '../../spans/span';
 import type { Span } from '../../spans/span';
 import { errorText } from '../../spans/span-error';
 import type { Conflict } from '../../trace/span-report/overlaps';
+import { isAtomicUpdate } from '../statements/atomic-updates';
 import { summarizeTrace } from '../trace-list';
 import type { ListedTrace } from '../trace-list';
 import { overlapMargin } from './candidates';
@@ -23,7 +24,7 @@ const CONFLICTS: readonly (readonly [Conflict, resembles: (selection: Selection)
   ['serialization', (each) => failedWith(each, SERIALIZATION_FAILURE)],
   ['wait', (each) => !each.store.isKeyValue && (failedWith(each, LOCK_TIMEOUT) || hasWaited(each))],
   ['cache', (each) => each.store.isKeyValue && followsRead(each)],
-  ['read-then-write', followsRead],
+  ['read-then-write', (each) => followsRead(each) && !isAtomicUpdate(each.call.span)],
 ];
 
 export interface ConflictingCall {

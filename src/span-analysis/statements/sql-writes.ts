@@ -11,17 +11,31 @@ const ASSIGNMENT = /^(?:\w+\.)*([^ =+-]+|\([^)]*\)) ?([-+]?)= ?(.+)$/;
 /** The row that an upsert proposes, which is a given value. */
 const PROPOSED_VALUE = /\b(?:excluded|new)\.\w+|\bvalues ?\(\w+\)/g;
 const KEEPS_OR_REPLACES = /^(?:coalesce|greatest|least) ?\([^-+*|]*\)$/;
+/** An ORM sets such a column in each update, so it holds no value that the request has read. */
+const MODIFICATION_TIME = /^(?:last_?)?(?:updated?|modified|changed)_?(?:at|on|time|date)?$/;
+/** The database or a trigger may advance such a column, so a statement can test it without assigning it. */
+const VERSION_COLUMN = /^(?:(?:row|lock)_?)?version$|^(?:xmin|etag)$/;
+const COMPARED_COLUMN = /([\p{L}_][\p{L}\d_]*) ?(?:[=<>]|!=|(?<= )(?:is|in|not in)\b)/gu;
 
 interface Assignment {
   readonly column: string;
+  /** True if the new value is computed from the current value of the column. */
+  readonly readsItself?: boolean;
   readonly repetition: Repetition;
 }
 
-export function insertRepetition(text: string): Repetition {
+export function insertOf(text: string, table: string | undefined): Statement {
   const [insert] = splitAt(text, /\breturning\b/g);
-  const [, update] = splitAt(insert, /\bdo update set\b|\bon duplicate key update\b/g);
+  const [, clauses] = splitAt(insert, /\bdo update set\b|\bon duplicate key update\b/g);
+  const update = clauses?.replace(PROPOSED_VALUE, '?');
+  const statement = { kind: 'write', repetition: insertRepetition(insert, update), insertsInto: table } as const;
+  // The conflict target selects the row, so any condition of an upsert is a guard.
+  return update !== undefined && isAtomic(update, 0) ? { ...statement, isAtomic: true } : statement;
+}
+
+function insertRepetition(insert: string, update: string | undefined): Repetition {
   if (SKIPS_EXISTING_ROW.test(insert)) return 'conditional';
-  if (update !== undefined) return setRepetition(update.replace(PROPOSED_VALUE, '?'));
+  if (update !== undefined) return setRepetition(update);
   const outline = outlineOf(insert)!;
   // A query may return no rows the second time.
   if (/\b(?:from|where)\b/.test(outline)) return 'may-add';
@@ -38,7 +52,19 @@ export function updateOf(text: string, table: string | undefined): Statement {
     repetition: setRepetition(clauses),
     assigns: assignments.map(({ column }) => `${table}.${column}`),
     tests: wordsOf(condition).map((word) => `${table}.${word}`),
+    ...(isAtomic(clauses, 1) && { isAtomic: true }),
   };
+}
+
+/** `keyCount` is the least number of columns in the condition that only select the row. An ORM may assign those too. */
+function isAtomic(clauses: string, keyCount: number): boolean {
+  const { assignments, condition } = partsOf(clauses);
+  const compared = new Set(Array.from(condition.matchAll(COMPARED_COLUMN), ([, column]) => column!));
+  const isGuard = (name: string): boolean =>
+    VERSION_COLUMN.test(name) || (name !== 'id' && assignments.some(({ column }) => column === name));
+  if (compared.size > keyCount && [...compared].some(isGuard)) return true;
+  const values = assignments.filter(({ column }) => !MODIFICATION_TIME.test(column));
+  return values.length > 0 && values.every(({ readsItself }) => readsItself === true);
 }
 
 /** `clauses` is the text after SET. */
@@ -64,10 +90,13 @@ function setRepetition(clauses: string): Repetition {
 function assignmentOf(text: string): Assignment {
   const [, column = '', operator, value] = ASSIGNMENT.exec(text) ?? [];
   if (value === undefined || outlineOf(value) === undefined) return { column, repetition: 'unreadable' };
-  if (operator !== '' || isIncrement(column, value)) return { column, repetition: 'adds' };
+  if (operator !== '' || isIncrement(column, value)) return { column, readsItself: true, repetition: 'adds' };
   const columns = new Set(wordsOf(column));
   const readsItself = value !== column && wordsOf(value).some((word) => columns.has(word));
-  return { column, repetition: readsItself && !KEEPS_OR_REPLACES.test(value) ? 'may-add' : 'conditional' };
+  const mayAdd = readsItself && !KEEPS_OR_REPLACES.test(value);
+  // `coalesce(?, n)` stores the given value.
+  const isComputed = mayAdd || (readsItself && !value.startsWith('coalesce'));
+  return { column, readsItself: isComputed, repetition: mayAdd ? 'may-add' : 'conditional' };
 }
 
 /** Matches `n + ?`, `(t.n - ?)`, `? + n` and `coalesce(n, ?) + ?` for the column `n`. */

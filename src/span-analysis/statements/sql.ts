@@ -2,7 +2,7 @@
 import { readSql } from '../../spans/sql/query';
 import type { SqlStatement } from '../../spans/sql/query';
 import { memoizeByQuery } from '../../spans/sql/query-cache';
-import { insertRepetition, updateOf } from './sql-writes';
+import { insertOf, updateOf } from './sql-writes';
 import { HARMLESS, UNKNOWN } from './statement';
 import type { Statement } from './statement';
 
@@ -73,7 +73,7 @@ function isRead(select: string): boolean {
 }
 
 function writeOf(text: string, table: string | undefined): Statement {
-  if (text.startsWith('insert')) return { kind: 'write', repetition: insertRepetition(text), insertsInto: table };
+  if (text.startsWith('insert')) return insertOf(text, table);
   if (text.startsWith('update')) return updateOf(text, table);
   // A MERGE is an upsert, unless it has arithmetic or never matches. EF Core inserts several rows with `ON 1=0`.
   const mayAdd = text.startsWith('merge') && /[-+]| on \? ?= ?\?/.test(text);

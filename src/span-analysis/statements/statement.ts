@@ -24,6 +24,8 @@ export interface Statement {
   /** The columns that an UPDATE assigns, and the words of its condition, each as `table.name`. */
   readonly assigns?: readonly string[];
   readonly tests?: readonly string[];
+  /** True for an update that cannot overwrite a concurrent one: a compare-and-set, or one that reads its own values. */
+  readonly isAtomic?: boolean;
   /** The name of the savepoint. */
   readonly savepoint?: string | undefined;
 }

@@ -5,6 +5,7 @@ import { followIdentifier } from '../../../src/span-analysis/follow/first-reques
 import { lookUpIdentifier } from '../../../src/span-analysis/follow/look-up';
 import { countedRequests, orderFactWords, recordedNames } from '../../../src/span-analysis/follow/order-text';
 import { recordedOrder } from '../../../src/span-analysis/follow/recorded-order';
+import { conflictAmong } from '../../../src/span-analysis/overlaps/conflict';
 import { overlapsOf } from '../../../src/span-analysis/overlaps/overlaps';
 import type { ListedTrace } from '../../../src/span-analysis/trace-list';
 import { identifierText } from '../../../src/trace/identifier';
@@ -269,4 +270,27 @@ it('lists the requests with the same identifier first under â€œAt the same timeâ
     ),
   )!;
   expect(requests.map(({ summary }) => Number(summary.trace))).toEqual([2, 3]);
+});
+
+it.each([
+  ['UPDATE orders SET total = 45, version=2 WHERE id = $1 AND version = 1', false],
+  ['UPDATE "orders" SET "total" = $1, "state" = $2 WHERE "orders"."id" = $3 AND "orders"."state" IN ($4)', false],
+  ['UPDATE orders SET total = $1 WHERE id = $2 AND xmin = $3', false],
+  ['UPDATE orders SET total = total + 5 WHERE id = $1', false],
+  ['UPDATE orders SET total = total * $1, updated_at = now() WHERE id = $2', false],
+  ['INSERT INTO orders (id, total) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET total = orders.total + $2', false],
+  ['INSERT INTO orders (id, total) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET total = excluded.total', true],
+  ['UPDATE orders SET total = $1, version = version + 1 WHERE id = $2', true],
+  ['UPDATE orders SET total = coalesce($1, total) WHERE id = $2', true],
+  ['UPDATE orders SET id = $1, total = $2 WHERE id = $1 AND deleted_at IS NULL', true],
+  ['UPDATE orders SET order_id = $1, total = $2 WHERE order_id = $1', true],
+  ['UPDATE orders SET updated_at = $1 WHERE id = $2', true],
+])('states that %s writes last only if it can overwrite a value', (update, isStated) => {
+  const requests: Request[] = [
+    ['PUT /orders/7', 0, { [READ]: 5, [update]: 500 }],
+    ['PUT /orders/7', 100, { [READ]: 105, [update]: 120 }],
+  ];
+  expect(statementsOf(...requests).length > 0).toBe(isStated);
+  const conflict = conflictAmong(tracesOf(...requests).map(({ spans }) => spans))?.conflict;
+  expect(conflict).toBe(isStated ? 'read-then-write' : undefined);
 });
