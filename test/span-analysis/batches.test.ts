@@ -300,3 +300,14 @@ describe('beyond the limit of linked traces', () => {
     expect(runToEnd(groupTraces(spans)).groups.map(({ length }) => length)).toEqual([101, ...Array<number>(7).fill(3)]);
   });
 });
+
+it('lists the error that fails a batch, although its redelivery may repeat the writes of each request', () => {
+  const { spans } = recording([{ orders: upTo(3), bad: [2] }, { orders: upTo(3) }], 'attribute');
+  const traces = listed({ spans, logs: [] });
+  const groups = groupByProblem(traces.map(({ summary }) => summary));
+  expect(groups.map(({ problem }) => problem.error?.message ?? problem.kind)).toEqual([
+    'no address',
+    'may have written twice',
+  ]);
+  expect([traces[0]!.summary.trace, groups[0]!.worst.trace]).toEqual(['r2', 'r2']);
+});

@@ -4,7 +4,13 @@ import type { RecordedFrames } from '../../trace/source-location';
 import type { SpanDetail } from '../../trace/span-report/explained';
 import { SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { Explanation, Finding, SpanError, TraceProblem } from '../../trace/span-report/explanation';
-import { TRACE_STATUSES, findingKind, isProblem, presentationOf } from '../../trace/span-report/finding-kinds';
+import {
+  TRACE_STATUSES,
+  findingKind,
+  isProblem,
+  presentationOf,
+  verdictOf,
+} from '../../trace/span-report/finding-kinds';
 import { generalLabel, operationName } from '../../trace/span-report/operation';
 import { truncateMiddle } from '../../trace/span-report/short-reason';
 import { findingFrames, stacksOf } from '../../trace/span-report/span-source';
@@ -36,7 +42,7 @@ export function withProblem(explanation: Explanation, reader: SpanReader): Expla
     return { ...explanation, summary: { ...summary, clientError: clientErrorOf(explanation, harmful[0]) } };
   // A loop runs in most requests of its route, so it would hide each handled error there.
   const loopsLast = faults.toSorted((a, b) => Number(a.kind === 'repeated') - Number(b.kind === 'repeated'));
-  const [first = findings[0], ...further] = loopsLast.slice(0, MAX_FURTHER_FINDINGS);
+  const [first = findings[0], ...further] = withBatchFailureFirst(loopsLast, reader).slice(0, MAX_FURTHER_FINDINGS);
   const cached = { errorOf: reader.errorOf, detail: memoize(reader.detail) };
   const furtherKeys = further.flatMap((finding) => [
     problemKeyOf(finding, explanation),
@@ -46,6 +52,20 @@ export function withProblem(explanation: Explanation, reader: SpanReader): Expla
   const problem = first === undefined ? problemOfStatus(explanation) : problemOf(first, explanation, cached);
   const shared = first && reader.sharedOccurrenceOf?.(first);
   return { ...explanation, summary: { ...summary, problem: { ...problem, furtherKeys, ...(shared && { shared }) } } };
+}
+
+/**
+ * A failed batch repeats the writes for all its messages, but only the request that caused the failure has the error.
+ * So that error is its problem, unless a write is certain to be repeated.
+ */
+function withBatchFailureFirst(faults: readonly Finding[], { sharedOccurrenceOf }: SpanReader): readonly Finding[] {
+  const [first] = faults;
+  const verdict = first && errorOfFinding(first) === undefined ? verdictOf(first) : undefined;
+  if (verdict === undefined || verdict === 'written-twice' || sharedOccurrenceOf?.(first!) === undefined) return faults;
+  const cause = faults.find(
+    (finding) => finding.kind === 'failure' && finding.isRecovered !== true && sharedOccurrenceOf(finding)?.isOwn,
+  );
+  return cause === undefined ? faults : [cause, ...faults.filter((finding) => finding !== cause)];
 }
 
 function problemOfStatus({ summary }: Explanation): TraceProblem {

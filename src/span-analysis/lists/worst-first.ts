@@ -13,12 +13,13 @@ export function worstFirst(a: TraceSummary, b: TraceSummary): number {
 }
 
 /** Of the requests in a failed batch, the one with the bad message is first. It fails most often, or the error names it. */
-function blameOf({ problem }: TraceSummary): number {
-  if (problem?.shared?.isOwn !== false) return Number.MAX_SAFE_INTEGER;
+function blameOf({ problem, isInFailedBatch }: TraceSummary): number {
+  if (problem?.shared === undefined) return Number.MAX_SAFE_INTEGER;
+  if (problem.shared.isOwn) return Number.MAX_SAFE_INTEGER - Number(isInFailedBatch === true);
   return 2 * problem.shared.failures + Number(problem.shared.isNamedInError === true);
 }
 
 /** The list of traces and the list of problems must open the same request, whatever the order of their input. */
 function tieInBatch(a: TraceSummary, b: TraceSummary): number {
-  return a.problem?.shared?.isOwn === false ? Number(a.trace > b.trace) - Number(a.trace < b.trace) : 0;
+  return a.problem?.shared && b.problem?.shared ? Number(a.trace > b.trace) - Number(a.trace < b.trace) : 0;
 }
