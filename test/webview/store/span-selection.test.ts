@@ -6,10 +6,12 @@ import { explainedOf } from '../../../src/trace/span-report/explained';
 import { findingSelection } from '../../../src/trace/span-report/selection';
 import type { Trace } from '../../../src/trace/trace';
 import { createStore } from '../../../webview/store/create-store';
+import { currentSpan } from '../../../webview/store/spans/current-span';
 import type { Store } from '../../../webview/store/store';
 import { chooseTimeAxis, showsTimeline, timeAxisOf } from '../../../webview/store/view/time-axis';
 import { DEFAULT_VIEW, readViewState } from '../../../webview/store/view/view-state';
 import { recorded, traceOfSpans } from '../../diagram/timeline/drawn';
+import type { SpanSketch } from '../../diagram/timeline/drawn';
 import { fixture, open } from '../../formats/drawn';
 import { ROOT, call } from '../../span-analysis/told';
 import { chunksOf } from '../chunks';
@@ -29,7 +31,22 @@ const TRACES: readonly Trace[] = [
     { ...ROOT, notes: [{ at: 5e6, text: 'exception', fields: { 'exception.type': 'TypeError' } }] },
     LOADS[0]!,
   ]),
+  traceOfSpans([ROOT, ...[100, 1200].flatMap(attemptWithInsert)]),
 ];
+
+/** The first attempt times out before its handler inserts the row. */
+function attemptWithInsert(start: number, n: number): SpanSketch[] {
+  const http = { 'http.method': 'POST', 'http.url': 'http://bank/charges' };
+  const served = { ...http, 'http.status_code': 200 };
+  const outcome = n === 0 ? { failed: true, message: 'request timed out', attributes: http } : { attributes: served };
+  const end = start + (n === 0 ? 900 : 490);
+  const insert = { 'db.system': 'postgresql', 'db.statement': 'INSERT INTO charges VALUES (1)' };
+  return [
+    call('POST', start, start + 500, { peer: undefined, ...outcome }),
+    { on: 'bank', kind: 'server', name: 'POST /charges', parent: 3 * n + 1, ms: [start + 5, end], attributes: served },
+    call('query', end - 50, end - 45, { on: 'bank', parent: 3 * n + 2, attributes: insert }),
+  ];
+}
 
 function storeOf(view = DEFAULT_VIEW): Store {
   return createStore({
@@ -88,6 +105,16 @@ test('opens with the time of an inner span that shares the step of its request',
 test('opens with the recorded error, if its span has steps inside it', async () => {
   const { spanSelection, recordingSteps } = await show(storeOf(), 7);
   expect([spanSelection?.finding, recordingSteps!.caption]).toEqual([0, expect.stringContaining('error: “TypeError')]);
+});
+
+test('the result of a sequence diagram describes its marked span, which is not the first of its finding', async () => {
+  const store = await show(storeOf(), 8);
+  const startMs = (): number => store.run!.explanation!.spans.start[currentSpan(store)]! / 1000;
+  expect([store.spanSelection?.finding, startMs()]).toEqual([0, 1640]);
+  store.recordingSteps!.goTo(0);
+  expect(startMs()).toBe(0);
+  store.recordingSteps!.goTo(Infinity);
+  expect(startMs()).toBe(1640);
 });
 
 test('a link to an event overrides the first finding', async () => {

@@ -5,6 +5,7 @@ import type { Explanation, TimeComparison } from '../../../src/trace/span-report
 import { opensOnFinding } from '../../../src/trace/span-report/selection';
 import { sharedBatchText } from '../../../src/trace/queues/batch-text';
 import { missingText } from '../../../src/trace/span-report/text';
+import { currentSpan } from '../../store/spans/current-span';
 import type { Run, Store } from '../../store/store';
 import type { Transport } from '../../store/host/transport';
 import { findingsSection } from './findings';
@@ -35,6 +36,7 @@ export function createExplanationView(store: Store, transport: Transport, onChan
     transport.send({ type: 'goToSource', location });
   };
   const selectedSpan = createSelectedSpan(store, transport, onChange);
+  const findingSpan = createSelectedSpan(store, transport, onChange);
   const spanSection = createSpanSection(store, openSource, onChange);
   const overlapList = createOverlapList(transport, onChange);
   const overlapLines = createOverlapLines(store, transport, onChange);
@@ -46,7 +48,8 @@ export function createExplanationView(store: Store, transport: Transport, onChan
       const comparison = chosen?.run === run.number && span === undefined ? chosen.comparison : explanation.comparison;
       const missing = [missingText(explanation), sharedBatchText(explanation)].filter(Boolean).join(' ');
       limits.resetFor(`${explanation.summary.trace} ${span}`);
-      const source = store.spanSelection?.finding === undefined ? undefined : selectedSpan(run, explanation)?.source;
+      const { finding, spans: [first = -1] = [] } = store.spanSelection ?? {};
+      const source = finding === undefined ? undefined : findingSpan(run, explanation, first)?.source;
       const link = source && sourceLink(source, openSource);
       const findings = findingsSection(explanation, store, transport, limits, link, note);
       const lines = overlapLines(run, explanation);
@@ -63,7 +66,7 @@ export function createExplanationView(store: Store, transport: Transport, onChan
       </div>`;
     },
     spanTemplate(run, explanation) {
-      const selected = selectedSpan(run, explanation);
+      const selected = selectedSpan(run, explanation, currentSpan(store));
       if (selected === undefined) return html`<p class="empty">This event belongs to no span.</p>`;
       const overlaps = overlapList(run, explanation, selected.span);
       const otherRequests = html`${identifierLinks(run, selected, transport)}${overlaps}`;

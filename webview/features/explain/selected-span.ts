@@ -1,5 +1,4 @@
 /** Loads the recorded data of the selected span, for its finding and for the *Span* tab. */
-import { spanAtEvent } from '../../../src/trace/span-report/event-span';
 import type { SpanDetail } from '../../../src/trace/span-report/explained';
 import type { Explanation } from '../../../src/trace/span-report/explanation';
 import { selectedError } from '../../../src/trace/span-report/span-source';
@@ -21,18 +20,18 @@ export interface SelectedSpan {
   source: RecordedLocation | undefined;
 }
 
-/** Returns a function that returns the first selected span, or else that of the current step, if it has one. */
+/** Returns a function that loads a span, and keeps the latest one. It returns undefined for -1. */
 export function createSelectedSpan(
   store: Store,
   transport: Transport,
   onChange: () => void,
-): (run: Run, explanation: Explanation) => SelectedSpan | undefined {
+): (run: Run, explanation: Explanation, span: number) => SelectedSpan | undefined {
   let selected: SelectedSpan | undefined;
-  return (run, explanation) => {
+  return (run, explanation, span) => {
     const { trace } = explanation.summary;
-    const span = store.spanSelection?.spans[0] ?? spanAtEvent(run.columns, explanation, store.step);
     if (span < 0) return undefined;
-    const message = selectedError(explanation.findings[store.spanSelection?.finding ?? -1]);
+    const { finding = -1, spans = [] } = store.spanSelection ?? {};
+    const message = span === spans[0] ? selectedError(explanation.findings[finding]) : undefined;
     if (selected?.run === run.number && selected.span === span && selected.message === message) return selected;
     const key = explanation.keys?.spans[span];
     // A received trace gets a new run with each batch. Its previous data stays until the new data has arrived.

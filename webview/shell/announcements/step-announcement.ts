@@ -9,6 +9,7 @@ import { spokenFeedback, spokenQuestion } from '../../../src/rpc/prediction';
 import { NO_CHOICE } from '../../../src/trace/stops';
 import { votesAndVerdict } from '../../features/checks/spoken-verdict';
 import { shownVerdict } from '../../store/run/shown-verdict';
+import { markedSpan } from '../../store/spans/current-span';
 import { isAtResult, isAtRule } from '../../store/steps/lesson';
 import { currentCaption, omittedSentences, positionText, stepSentence } from '../../store/steps/step-caption';
 import { stepPosition } from '../../store/steps/step-position';
@@ -78,9 +79,11 @@ function currentFold(store: Store, run: Run): string {
 }
 
 /** Describes the selected span, whose name and duration the timeline shows only visually. A step's caption has both. */
-function currentSpan({ spanSelection, step }: Store, { explanation, seenBy }: Run): string {
+function currentSpan(store: Store, { explanation, seenBy }: Run): string {
+  const { spanSelection, step } = store;
   if (spanSelection?.step !== undefined) return '';
-  const spans = spanSelection?.spans ?? [explanation?.spanOfEvent[step] ?? -1];
+  const marked = markedSpan(store);
+  const spans = marked === undefined ? (spanSelection?.spans ?? [explanation?.spanOfEvent[step] ?? -1]) : [marked];
   if (explanation === undefined || seenBy !== undefined || spans[0]! < 0) return '';
   const subject = spans.length === 1 ? 'Span' : `First of ${spans.length} selected spans`;
   return `. ${subject}: ${describeSpan(explanation, spans[0]!)}`;
