@@ -56,6 +56,13 @@ it('states a wait that the diagram marks', async () => {
   expect(out.replaceAll('<br/>', ' ')).toContain(sentence);
 });
 
+it('states the findings of a request, also if its order gives nothing to state', async () => {
+  const calls = [{ statement: 'UPDATE orders SET note = ? WHERE id = 7', from: 5, to: 9, error: 'disk full' }];
+  const recording = file('failed.jsonl', fileOf([{ route: 'PUT /orders', calls }]));
+  const { out } = await faultline('explain', recording, '--follow', 'order 7');
+  expect(out).toMatch(/Findings\n {2}request 1: .*UPDATE orders failed: “disk full”[^]*nothing to state/);
+});
+
 it('draws and exports those requests', async () => {
   const { status, out } = await faultline('convert', SHOP, '--follow', 'order 116', '--to', 'mermaid');
   expect([status, out.match(/UPDATE shipments/g)!.length > 1]).toEqual([0, true]);

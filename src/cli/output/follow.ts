@@ -1,8 +1,10 @@
 /** The requests of an identifier and their recorded order, in the report and in the JSON of `faultline explain`. */
 import { runToEnd } from '../../base/job';
+import { groupedCountText } from '../../base/wording/count';
 import { formatDuration, formatOffset } from '../../base/wording/duration';
 import { oneLine } from '../../base/wording/text';
 import { overlapFactOf, overlapFactWords } from '../../formats/spans/together/overlap-facts';
+import { analyzeSpans } from '../../span-analysis/analyze';
 import { followIdentifier } from '../../span-analysis/follow/first-requests';
 import { foundIdentifierText, resolveIdentifier } from '../../span-analysis/follow/look-up';
 import {
@@ -16,6 +18,7 @@ import {
 import { recordedOrder } from '../../span-analysis/follow/recorded-order';
 import type { ListedTrace } from '../../span-analysis/trace-list';
 import { rootOf } from '../../spans/trace-groups';
+import { findingText } from '../../trace/span-report/text';
 
 export interface FollowOutput {
   /** The request that the other fields of the JSON explain: that of the first fact, or else the first one drawn. */
@@ -27,6 +30,7 @@ export interface FollowOutput {
 
 /** With more requests, the report lists only those that a diagram draws. */
 const MAX_LISTED = 20;
+const MAX_FINDINGS = 3;
 
 /** Returns a message if the text is ambiguous or unknown. Only a drawn request has a number, as in the diagram. */
 export function followOutputOf(typed: string, all: readonly ListedTrace[]): FollowOutput | string {
@@ -60,6 +64,14 @@ export function followOutputOf(typed: string, all: readonly ListedTrace[]): Foll
   };
   const factLines = stated.map(({ text, background: { title, page } }) => `  ${text} Background: ${title} (${page}).`);
   const drawnOwn = drawn.filter((request) => !keyWriters.includes(request));
+  const listed = requests.length <= MAX_LISTED ? requests : drawnOwn;
+  const findingLines = listed.flatMap((request) => {
+    const name = drawn.includes(request) ? names.request(request.summary.trace) : `trace ${request.summary.trace}`;
+    return findingTexts(request).map((text) => `  ${name}: ${text}`);
+  });
+  const unlistedCount = requests.filter((request) => hasFindings(request) && !listed.includes(request)).length;
+  if (unlistedCount > 0)
+    findingLines.push(`  Findings in ${groupedCountText(unlistedCount, 'more request')} are not listed.`);
   const lines = [
     foundIdentifierText({ ...identifier, requestCount: requests.length }),
     '',
@@ -70,6 +82,7 @@ export function followOutputOf(typed: string, all: readonly ListedTrace[]): Foll
     ...(keyWriters.length === 0
       ? []
       : ['', 'Other requests that wrote their cache keys', ...keyWriters.map(requestLine)]),
+    ...(findingLines.length === 0 ? [] : ['', 'Findings', ...findingLines]),
     '',
     'Recorded order',
     ...(facts.length === 0 ? [`  ${NO_ORDER_FACTS}`] : factLines),
@@ -85,6 +98,19 @@ export function followOutputOf(typed: string, all: readonly ListedTrace[]): Foll
       facts,
     },
   };
+}
+
+function hasFindings({ summary }: ListedTrace): boolean {
+  return summary.analysisError === undefined && (summary.status !== undefined || summary.hasRecordedError === true);
+}
+
+/** Returns the first findings of the request's own report. */
+function findingTexts(request: ListedTrace): string[] {
+  if (!hasFindings(request)) return [];
+  const { findings } = runToEnd(analyzeSpans(request.spans, { logs: request.logs ?? [] }));
+  const texts = findings.slice(0, MAX_FINDINGS).map(findingText);
+  const more = findings.length - texts.length;
+  return more === 0 ? texts : [...texts, `${groupedCountText(more, 'more finding')}; --trace explains the request.`];
 }
 
 function traceIds(requests: readonly ListedTrace[]): string[] {
