@@ -4,6 +4,7 @@ import type { NameForms } from '../span-analysis/operation-names';
 import type { IsRoute } from '../span-analysis/shortened-names';
 import { operationAt, recordedFacts } from '../spans/facts/recorded-facts';
 import type { OperationFacts } from '../spans/facts/recorded-facts';
+import { isKeyValueCommand } from '../spans/key-value-commands';
 import type { Explained } from '../trace/span-report/explained';
 import { SPAN_FLAG, SPAN_ROLE } from '../trace/span-report/explanation';
 import type { Named, SpanTable } from '../trace/span-report/explanation';
@@ -128,7 +129,8 @@ function operationOf(own: Name, facts: OperationFacts, isRoute: IsRoute): Operat
   const general = formsOf(own.name);
   if (!isStatement && hasMessageLabel(own, facts)) return messageOperation(own, general, formsOf(own.label));
   // The label has the path or the key if all calls have the same.
-  const whole = own.label !== '' && generalLabel(own) === undefined ? formsOf(own.label).whole : general.whole;
+  const isExact = own.label !== '' && (generalLabel(own) === undefined || isVerbAndKey(own.label, facts));
+  const whole = isExact ? formsOf(own.label).whole : general.whole;
   const named = (text: string): Name => {
     // The label of an unchanged name is its RPC method or its tool.
     if (!isStatement) return text === whole && general.whole === own.name ? own : { name: text, label: '' };
@@ -136,6 +138,11 @@ function operationOf(own: Name, facts: OperationFacts, isRoute: IsRoute): Operat
     return { name, label: own.label && name };
   };
   return { own, whole: whole === general.short ? undefined : whole, named, shared: named(general.short) };
+}
+
+/** In the diagram of several requests, the label of a command omits the values that its name has. */
+function isVerbAndKey(label: string, { db }: OperationFacts): boolean {
+  return db?.query !== undefined && isKeyValueCommand(db.query, db.system ?? '') && label.split(' ').length === 2;
 }
 
 function hasMessageLabel({ name, label }: Name, { message }: OperationFacts): boolean {

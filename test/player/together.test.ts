@@ -11,6 +11,8 @@ import { handoutOf } from '../../src/player/html/handout';
 import { togetherReference, traceReference } from '../../src/trace/file-parts';
 import { selectIncident } from '../../src/trace/incident/select-incident';
 import { explainedOf } from '../../src/trace/span-report/explained';
+import { spanLabel } from '../../src/trace/span-report/operation';
+import type { Trace } from '../../src/trace/trace';
 import { LOCK_WAIT, fileOf, spanIdOf, traceIdOf } from '../formats/together-spans';
 import { memoryEnvironment } from './environment';
 import { sharedCopy } from '../../src/sharing/shared-copy';
@@ -56,7 +58,7 @@ test('several requests have their sequence diagram, the steps of the editor, and
   expect(sequence!.rows).toMatch(/after 605 ms[^]*seq-badge-number/);
   expect(runToEnd(handoutOf(deck))).toContain('Sequence diagram');
   expect(JSON.stringify(deck)).not.toContain('secret');
-  expect(warnings).toEqual([expect.stringContaining(`Not shown: ${traceReference(traceIdOf(2))}.`)]);
+  expect(warnings).toEqual([expect.stringContaining('Not shown: 1 other trace.')]);
 });
 
 test.each([0, 1])('the export of request %i has a page for each included diagram with it', async (request) => {
@@ -81,4 +83,19 @@ test.each([undefined, () => false])('the export of one request has no other requ
   expect(deck.pages.map(({ title }) => title)).toEqual([expect.stringContaining('POST /orders')]);
   expect(JSON.stringify(deck)).not.toMatch(/reindex|First/);
   expect(warnings).toContainEqual(expect.stringContaining('Not shown: 1 note on other traces'));
+});
+
+test('the author can restore the key of a command with a value', () => {
+  const requests = ['set order:4413 json', 'del order:4413'].map((statement) => ({
+    route: 'PUT /orders',
+    calls: [{ statement, from: 2, to: 4 }],
+  }));
+  const bytes = new TextEncoder().encode(fileOf(requests));
+  const { trace } = readAll(detectReader(FILE, bytes, { part: referenceTo(0, 1) }).reader!, bytes);
+  const namesOf = (copy: Trace): string[] => {
+    const { spans } = explainedOf(copy)!.explanation;
+    return Array.from(spans.name, (_, span) => spanLabel(spans, span)).filter((name) => name.includes('order:'));
+  };
+  expect(namesOf(sharedCopy(trace, 'names')).sort()).toEqual(['del order:4413', 'set order:4413']);
+  expect(namesOf(sharedCopy(trace)).sort()).toEqual(['del order:…', 'set order:…']);
 });

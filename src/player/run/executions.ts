@@ -150,6 +150,9 @@ function omittedParts(trace: Trace, further: readonly LoadedRun[] = []): string[
     const reference = traceReference(summary.trace);
     return relationTo(trace, reference) === 'other' ? `${reference}${summary.failed ? ' (failed)' : ''}` : [];
   });
+  // The author has selected these requests, so the IDs of the unrelated ones tell the reader nothing.
+  if (togetherPartOf(trace) !== undefined && traces?.length)
+    return omissionOf([countText(traces.length, 'other trace')]);
   return omissionOf(traces ?? filePartOf(trace)?.otherLabels ?? [], MAX_NAMED_PARTS);
 }
 
