@@ -33,7 +33,7 @@ export async function checkRetryLabels(database: Database): Promise<'passed' | '
     const isDouble = recording.charges.get(handler.key)! > 1;
     const result = `${isDouble ? 'double' : 'single'} effect, ${summary.status}`;
     counts.set(result, (counts.get(result) ?? 0) + 1);
-    const isWrong = report.includes(isDouble ? 'One write seen' : 'was written twice');
+    const isWrong = report.includes(isDouble ? 'One write seen' : 'was written ');
     const keepsWarning = handler.isFix && (isDouble || !NEUTRAL_STATUSES.has(summary.status));
     if (isWrong || keepsWarning || summary.status === undefined)
       errors.push(`${result}: ${JSON.stringify(handler)}: ${report}`);
