@@ -4,7 +4,7 @@ import { addressOf } from '../../../notes/remarks/event-address';
 import { quotedCaption } from '../../../notes/remarks/remark';
 import type { Remark } from '../../../notes/remarks/remark';
 import { isSameAuthor } from '../../../notes/user/notes-name';
-import { pinReaderNotes, stepCaptions } from '../../../player/workspace/reader-notes';
+import { pinReaderNotes, stepCaptions } from '../../../workspace/runs/reader-notes';
 import type { PinnedNote } from '../../../rpc/messages';
 import { hiddenLaneIds } from '../../../sharing/hidden-lanes';
 import { relationTo, withoutOtherParts } from '../../../trace/file-parts';
