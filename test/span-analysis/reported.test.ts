@@ -34,7 +34,7 @@ describe('a reported trace', () => {
 
   it('has a duplicate and a retry for a redelivery', () =>
     expect(explain('d-redelivery').findings.map(findingText)).toEqual([
-      '“bank POST /debit” ran twice, and may have written twice. sorter ran parcels process twice for the parcels message “m-1”.',
+      '“bank POST /debit” ran twice, and may have written twice. sorter ran the handler “parcels process” twice for the parcels message “m-1”.',
       'The parcels message “m-1” was delivered twice to sorter parcels process. The last delivery recorded no error.',
     ]));
 

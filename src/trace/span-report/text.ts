@@ -404,8 +404,11 @@ function duplicatePhrase(finding: DuplicateFinding): FindingPhrase {
   const { service, spans, queued, write, operations = [] } = finding;
   const times = timesText(spans.length);
   const runs = spans.length === 2 ? 'Both runs' : 'All runs';
-  const ran = ` ${times}${queued === undefined ? '.' : duplicateMessageText(queued, spans.length)}`;
-  const phrase = { before: `${service} ran `, subject: shownName(finding) || UNNAMED_OPERATION };
+  const name = shownName(finding);
+  // The name of a consumer's span, such as “shipping process”, reads like a part of the sentence.
+  const [opening, closing] = queued === undefined || name === '' ? ['', ''] : ['the handler “', '”'];
+  const ran = `${closing} ${times}${queued === undefined ? '.' : duplicateMessageText(queued, spans.length)}`;
+  const phrase = { before: `${service} ran ${opening}`, subject: name || UNNAMED_OPERATION };
   if (operations.length > 0) return withOperations({ ...phrase, after: ran }, operations);
   const evidence =
     write === undefined

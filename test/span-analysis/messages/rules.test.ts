@@ -60,7 +60,7 @@ describe('two publishes', () => {
     const deliveries = [...delivery('p/a', 20, 'a'), ...delivery('q/b', 21, 'b')];
     const [first, ...others] = textsOf(publish('p', 1), mark, publish('q', 4), ...deliveries);
     expect(first).toBe(
-      'INSERT shipments was written twice. shipping ran process twice for the order.paid message “m-1”, which was ' +
+      'INSERT shipments was written twice. shipping ran the handler “process” twice for the order.paid message “m-1”, which was ' +
         'published twice. Between the publishes, UPDATE outbox failed: “lock”.',
     );
     expect(others.join()).not.toContain('delivered');
@@ -102,7 +102,9 @@ describe('a killed consumer', () => {
       ...delivery('p/b', 40, 'b'),
       select('b/r', 40, 'b'),
     ];
-    expect(textsOf(publish('p', 1), ...audit, ...runs)).toEqual([expect.stringContaining('ran process twice')]);
+    expect(textsOf(publish('p', 1), ...audit, ...runs)).toEqual([
+      expect.stringContaining('ran the handler “process” twice'),
+    ]);
   });
 
   it('repeats the write of a service that it has called', () => {
