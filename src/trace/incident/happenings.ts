@@ -60,14 +60,20 @@ function orderTexts(all: Rows, drawn: readonly Row[], lead: Lead): Map<Row, stri
   return new Map(inOrder.map((row, n) => [row, `${wordsOf(all, row).action()}${laterAt(n)}.`]));
 }
 
+/** `hasOneActor` is true if the row's node has also made all earlier rounds. Only then does that node repeat itself. */
+type RepetitionText = (row: Row, n: number, later: string, hasOneActor: boolean) => string | undefined;
+
 /** Relates each attempt, each further delivery and each run of a repeated write to the one before it. */
 function repetitionTexts(all: Rows, { numbered = [], executions = [] }: Lead): Map<Row | undefined, string> {
   const { spans, messages } = all.explanation;
   const texts = new Map<Row | undefined, string>();
-  const add = (chain: readonly number[], text: (row: Row, n: number, later: string) => string | undefined): void => {
+  const add = (chain: readonly number[], text: RepetitionText): void => {
+    const actors = new Set<string>();
     for (const [n, span] of chain.entries()) {
       const row = all.ofSpan[span];
-      const own = row && text(row, n, n === 0 ? '' : laterText(all, chain[n - 1]!, span));
+      if (row === undefined) continue;
+      actors.add(wordsOf(all, row).actor);
+      const own = text(row, n, n === 0 ? '' : laterText(all, chain[n - 1]!, span), actors.size === 1);
       if (own !== undefined) texts.set(row, own);
     }
   };
@@ -78,19 +84,24 @@ function repetitionTexts(all: Rows, { numbered = [], executions = [] }: Lead): M
   );
   // The retries of other calls would distract from those of the lead.
   for (const chain of [...(calls.length > 1 ? [calls] : spans.retries), ...publishes])
-    add(chain, (row, n, later) => {
+    add(chain, (row, n, later, hasOneActor) => {
       if (n === 0 || !isRecorded(row.span)) return undefined;
       const { actor, callee, name } = wordsOf(all, row);
       const fails = hasFlag(spans, row, SPAN_FLAG.failed) && !hasFlag(spans, row, SPAN_FLAG.abandoned);
+      const repeats = (action: string): string =>
+        hasOneActor ? `${actor} ${action} again${later}.` : `${actor} also ${action}${later}.`;
       if (row.call?.kind === 'delivery')
-        return `${actor} receives the same message again${later}.${fails ? ' The handler fails.' : ''}`;
-      if (row.call?.kind === 'publish') return `${actor} publishes the same message again${later}.`;
-      return `${actor} ${callee === '' ? `runs ${name}` : `calls ${callee}`} again${later}.${fails ? ' The attempt fails.' : ''}`;
+        return repeats('receives the same message') + (fails ? ' The handler fails.' : '');
+      if (row.call?.kind === 'publish') return repeats('publishes the same message');
+      return repeats(callee === '' ? `runs ${name}` : `calls ${callee}`) + (fails ? ' The attempt fails.' : '');
     });
-  add(numbered, (row, n, later) => {
+  add(numbered, (row, n, later, hasOneActor) => {
     const { actor, name } = wordsOf(all, row);
     const where = isRecorded(row.span) ? '' : ' The span of its handler is missing, as after a crash.';
-    return `${actor} ${row.call === undefined ? 'runs' : 'sends'} ${name} for the ${ordinal(n + 1)} time${later}.${where}`;
+    const [verb, participle] = row.call === undefined ? ['runs', 'run'] : ['sends', 'sent'];
+    const time = `for the ${ordinal(n + 1)} time`;
+    const action = hasOneActor ? `${actor} ${verb} ${name} ${time}` : `${name} is ${participle} ${time}, by ${actor}`;
+    return `${action}${later}.${where}`;
   });
   return texts;
 }

@@ -1,5 +1,9 @@
 /** Which rows a finding selects, what its folds count, and what its steps say. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { readAll } from '../../../src/formats/format';
+import { detectReader } from '../../../src/host/recording/trace-run';
 import { findingLead } from '../../../src/trace/incident/finding-leads';
 import type { IncidentOptions } from '../../../src/trace/incident/incident';
 import { openingFinding, opensAsSequence } from '../../../src/trace/incident/opening';
@@ -7,6 +11,7 @@ import { selectIncident } from '../../../src/trace/incident/select-incident';
 import { explainedOf } from '../../../src/trace/span-report/explained';
 import { spanLabel } from '../../../src/trace/span-report/operation';
 import type { Trace } from '../../../src/trace/trace';
+import { root } from '../../bundled';
 import { recorded, traceOfSpans } from '../../diagram/timeline/drawn';
 import type { SpanSketch } from '../../diagram/timeline/drawn';
 import { ROOT, call } from '../../span-analysis/told';
@@ -68,6 +73,16 @@ it('draws both runs of a repeated write, numbers them, and counts the other call
     'bank finishes “POST /charges”, 400 ms after its caller stopped waiting.',
     'web calls bank again, 1.1 s later.',
     'bank sends “INSERT charges” for the second time, 690 ms later.',
+  ]);
+});
+
+it('does not say that an instance repeats the write of another instance', () => {
+  const bytes = readFileSync(join(root, 'media/traces/spans/shop.otlp.jsonl'));
+  const { captions } = pictureOf(readAll(detectReader('shop.otlp.jsonl', bytes, {}).reader!, bytes).trace);
+  expect(captions.slice(1)).toEqual([
+    expect.stringContaining('shipping-1 sends “INSERT shipments” for the first time.'),
+    'shipping-2 also receives the same message, 1.26 s later.',
+    '“INSERT shipments” is sent for the second time, by shipping-2, 1.26 s later.',
   ]);
 });
 
