@@ -24,7 +24,7 @@ it('lists the requests of an order by their start, and states their order', asyn
     facts: [
       {
         kind: 'overtaken',
-        text: 'Request 1 started 278 ms before request 2, but its UPDATE shipments came 549 ms after that of request 2.',
+        text: 'Request 1 started 278 ms before request 2, but its UPDATE shipments began 549 ms after that of request 2 had ended.',
         spans: [expect.stringMatching(/^\w{16}$/), expect.stringMatching(/^\w{16}$/)],
       },
     ],

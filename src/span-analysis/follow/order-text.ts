@@ -80,13 +80,13 @@ function certainWords(fact: OrderFact, { request, call }: OrderNames): OrderWord
     case 'overtaken':
       return {
         label: `${own} started first and wrote last`,
-        text: `${subject} started ${formatDuration(fact.headStartUs)} before ${other}, but its ${marked} came ${gap} after that of ${other}.`,
+        text: `${subject} started ${formatDuration(fact.headStartUs)} before ${other}, but its ${marked} began ${gap} after that of ${other} had ended.`,
       };
     case 'read-then-write':
     case 'read-then-fill':
       return {
         label: `${own} writes last, after an older read`,
-        text: `${subject} began its ${call(fact.read)} before the ${call(fact.otherWrite)} of ${other} was complete. Its ${marked} then ended ${gap} after the ${otherCall} of ${other}.`,
+        text: `${subject} began its ${call(fact.read)} before the ${call(fact.otherWrite)} of ${other} was complete. Its ${marked} then ended ${gap} after the ${otherCall} of ${other} had ended.`,
       };
     case 'after-commit':
       return {
@@ -96,7 +96,7 @@ function certainWords(fact: OrderFact, { request, call }: OrderNames): OrderWord
     case 'other-server':
       return {
         label: `reads from another server, ${gap} after the write`,
-        text: `${subject} sent its ${marked} ${gap} after the ${otherCall} of ${other}, but to another server.${fact.isNotFound ? ` ${subject} ended with status 404.` : ''}`,
+        text: `${subject} sent its ${marked} ${gap} after the ${otherCall} of ${other} was complete, but to another server.${fact.isNotFound ? ` ${subject} ended with status 404.` : ''}`,
       };
   }
 }

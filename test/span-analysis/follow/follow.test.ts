@@ -81,9 +81,10 @@ it('joins two kinds only while their values agree', () => {
 it('says that the order is uncertain between hosts, unless the gap exceeds their clock error', () => {
   const race = (lateAt: number, otherHost: string): string[] =>
     statementsOf(['PUT /orders/1', 0, { [WRITE]: lateAt }, 'a'], ['PUT /orders/1', 600, { [WRITE]: 605 }, otherHost]);
-  const text = 'Request 1 started 600 ms before request 2, but its UPDATE orders came 40 ms after that of request 2.';
+  const text =
+    'Request 1 started 600 ms before request 2, but its UPDATE orders began 40 ms after that of request 2 had ended.';
   expect(race(650, 'a')).toEqual([text]);
-  expect(race(650, 'b')).toEqual([expect.stringMatching(/came 40 ms after .* so the order is uncertain\.$/)]);
+  expect(race(650, 'b')).toEqual([expect.stringMatching(/began 40 ms after .* so the order is uncertain\.$/)]);
   expect(race(2000, 'b')).toEqual([expect.not.stringContaining('uncertain')]);
 });
 
