@@ -25,7 +25,7 @@ export function timeBadgeOf(frame: TimelineFrame): TimeBadge | undefined {
   const { step, widthPx } = frame;
   const us = step === undefined ? frame.currentUs : frame.timeline.columns.t[step];
   if (us === undefined || us < frame.fromUs || us > frame.toUs) return undefined;
-  const text = step === undefined ? formatDuration(us) : formatTime(us, 'short');
+  const text = frame.currentTime ?? formatDuration(us);
   const halfPx = frame.ruler.widthPx(text) * 0.55 + 6;
   const x = Math.max(halfPx, Math.min(widthPx - halfPx, xAt(frame, us)));
   return { us, text, left: x - halfPx, right: x + halfPx };

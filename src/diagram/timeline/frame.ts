@@ -65,6 +65,8 @@ export interface TimelineWindow {
   readonly currentUs?: number | undefined;
   readonly step?: number | undefined;
   readonly marked?: number | undefined;
+  /** The current time in the words of the toolbar. */
+  readonly currentTime?: string | undefined;
   /** The text in the badge of each event that has a note. '' draws the note sign. */
   readonly notes: ReadonlyMap<number, string>;
 }

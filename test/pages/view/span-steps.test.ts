@@ -147,6 +147,15 @@ test('the time badge covers no label of the axis', async () => {
   }
 });
 
+test('the time badge has the time of the toolbar at a single event', async () => {
+  await open('recorded/hotrod.jaeger');
+  await view.press('Home');
+  await view.command('nextFault');
+  await view.page.locator('.span-step').waitFor();
+  const time = await textOf('.where .time')();
+  await expect.poll(() => view.page.locator('.time.current:visible').textContent()).toBe(time);
+});
+
 test.each([550, 400])('a narrow editor of %i px keeps rows above the Span tab', async (height) => {
   const spans = gunzipSync(fixture('recorded/hotrod.jaeger.json.gz')).toString();
   view = await stage.open({ spans, first: true, width: 462, height, theme: 'light' });

@@ -5,11 +5,12 @@ import type { Highlight, TimelineWindow } from '../../../src/diagram/timeline/fr
 import { barSetOf } from '../../../src/diagram/timeline/timeline';
 import type { BarSet, Timeline } from '../../../src/diagram/timeline/timeline';
 import type { Find } from '../../store/find/find';
+import { timeText } from '../../store/steps/step-caption';
 import type { Run, Store } from '../../store/store';
 
 type Overlays = Pick<
   TimelineWindow,
-  'highlight' | 'highlightedEvents' | 'currentUs' | 'found' | 'step' | 'marked' | 'notes'
+  'highlight' | 'highlightedEvents' | 'currentUs' | 'currentTime' | 'found' | 'step' | 'marked' | 'notes'
 >;
 
 /** Returns a function that gives the overlays. It caches those whose cost depends on the length of the trace. */
@@ -32,6 +33,7 @@ export function createOverlays(store: Store, find: Find): (run: Run, timeline: T
       highlightedEvents:
         selection === undefined ? [step] : isFromReport ? undefined : store.recordingSteps?.highlighted,
       currentUs: store.recordingSteps?.us,
+      currentTime: timeText(store, step),
       // A selection stands for whole spans, so it has no current event.
       step: selection === undefined ? step : undefined,
       marked: marked < 0 ? undefined : marked,
