@@ -125,3 +125,18 @@ test('the event list has the names of the lanes', async () => {
   await view.show('Event list');
   await expect.poll(() => view.page.locator('fl-events-list .item .node').allTextContents()).toContain('coder (fixer)');
 });
+
+test('the date of a log covers no button of a narrow toolbar', async () => {
+  view = await stage.open({ ...LAPTOP, scene: 'none', query: '&story', width: 462 });
+  await view.page.evaluate(
+    (text) => {
+      window.recorded = text;
+      window.fakeHost.show('logs');
+    },
+    readFileSync(join(root, 'media/traces/clusters/redis-split-brain.log'), 'utf8'),
+  );
+  await expect.poll(() => view.page.locator('.where .time').textContent()).toMatch(/^\d{4}-/);
+  const boxOf = async (selector: string) => (await view.page.locator(selector).boundingBox())!;
+  const [where, buttons] = [await boxOf('.where'), await boxOf('.toolbar-end')];
+  expect(where.x + where.width).toBeLessThanOrEqual(buttons.x);
+});
