@@ -85,3 +85,16 @@ test.each(['space-time', 'sequence'] as const)(
     expect(discs.sort((a, b) => a.y - b.y).map(({ letter }) => letter)).toEqual([...'ADBC']);
   },
 );
+
+test('the letter of a quorum is beside its node, and not beside a replica that has not voted', async () => {
+  const { trace } = await memoryEnvironment().loadRun('media/scenarios/ch5/quorum-majority.scenario.yaml');
+  // The second vote completes each quorum.
+  const events = ['alice', 'bob'].map((node) => matches(trace, { kind: 'quorum', node })[1]!);
+  const letters = events.map((event, k) => ({ event, letter: 'AB'[k]! }));
+  const svg = [...writeSvg(trace, { ...storyOptions(trace, events), view: 'sequence', letters })].join('');
+  const [alice, bob] = Array.from(svg.matchAll(/"remark-leader"[^>]* x2="([^"]*)"/g), ([, x]) => Number(x));
+  const width = Number(/viewBox="\S+ \S+ (\S+)/.exec(svg)![1]);
+  // alice has the first of five lifelines, and bob has the last.
+  expect(alice).toBeLessThan(width / 4);
+  expect(bob).toBeGreaterThan((width * 3) / 4);
+});

@@ -72,7 +72,8 @@ function positionsBeside(box: RowBox): LetterPosition[] {
     const { x1, y1, x2, y2 } = box.slope;
     return SLOPE_SHARES.flatMap((share) => positionsAround(pointBetween({ x: x1, y: y1 }, { x: x2, y: y2 }, share)));
   }
-  const parts = box.parts.length > 0 ? box.parts : [box];
+  // The band of a quorum extends over other lifelines, but its letter belongs at the node that counts the votes.
+  const parts = box.isNote || box.parts.length === 0 ? [box] : box.parts;
   const rightmost = parts.reduce((a, b) => (b.right > a.right ? b : a));
   const leftmost = parts.reduce((a, b) => (b.left < a.left ? b : a));
   return [
