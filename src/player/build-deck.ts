@@ -275,7 +275,7 @@ async function addFile(list: PageList, entry: DeckEntry, added: readonly AddedDi
   await list.attempt(title, async () => {
     if (entry.isMarkdown) title = await addMarkdown(list, file, ownDiagrams, entry.notesChapter);
     else {
-      await list.addRun(await list.load(file), file, { id });
+      await list.addRun(await list.load(file), file, { id, isInFolder: entry.role !== 'input' });
       const page = list.pages.at(-1)!;
       title = page.run?.questions[0]?.title ?? page.title;
     }

@@ -70,7 +70,10 @@ export interface PageList {
   addRun(
     loaded: LoadedRun,
     address: string | undefined,
-    options?: Omit<RunPageOptions, 'name' | 'hasWhatIfs'> & { readonly id?: string | undefined },
+    options?: Omit<RunPageOptions, 'name' | 'hasWhatIfs'> & {
+      readonly id?: string | undefined;
+      readonly isInFolder?: boolean;
+    },
     heading?: string,
   ): Promise<void>;
   /** Runs `build`. If that throws a `PageError`, adds a page with `intro` and its message. */
@@ -113,7 +116,8 @@ export function createPageList(environment: Environment, hasWhatIfs: boolean): P
     },
     async addRun(run, address, options = {}, heading) {
       // A link to one event shows only the execution that has it.
-      const [first, ...others] = executionsToShow(run, options.start === undefined && options.part === undefined);
+      const showsAll = options.start === undefined && options.part === undefined;
+      const [first, ...others] = executionsToShow(run, showsAll, options.isInFolder);
       const loaded = withHiddenLanesOf(run, first);
       const further = others.map((other) => withHiddenLanesOf(run, other));
       const { trace, draft } = loaded;

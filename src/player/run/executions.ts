@@ -11,6 +11,7 @@ import type { Page } from '../deck';
 import type { LoadedRun } from '../../workspace/environment';
 import {
   filePartOf,
+  referenceOf,
   relationTo,
   spanPartOf,
   togetherNotesOf,
@@ -71,9 +72,9 @@ export function inSpanTrace(loaded: LoadedRun, reference: string): LoadedRun {
 }
 
 /** Returns a run and the further executions of its diagram that get a page. The first names all others. */
-export function executionsToShow(run: LoadedRun, showsAll: boolean): [LoadedRun, ...LoadedRun[]] {
+export function executionsToShow(run: LoadedRun, showsAll: boolean, isInFolder = false): [LoadedRun, ...LoadedRun[]] {
   const origin = diagramOriginOf(run.trace);
-  if (origin === undefined && showsAll) return withTogetherDiagrams(run);
+  if (origin === undefined && showsAll) return withAnnotatedRequests(run, isInFolder);
   const loaded = withOwnNotes(run, showsAll);
   if (origin === undefined) return [loaded];
   const further: LoadedRun[] = [];
@@ -97,24 +98,34 @@ export function executionsToShow(run: LoadedRun, showsAll: boolean): [LoadedRun,
   ];
 }
 
-/** Returns a recording, and each included diagram of several requests that has one of its requests and a note. */
-function withTogetherDiagrams(run: LoadedRun): [LoadedRun, ...LoadedRun[]] {
+/**
+ * Returns a recording, and each included diagram of several requests that has one of its requests and a note. In the
+ * export of a folder, the author has chosen no request, so all annotated ones replace a first request without notes.
+ */
+function withAnnotatedRequests(run: LoadedRun, isInFolder: boolean): [LoadedRun, ...LoadedRun[]] {
+  const isWanted = (note: PinnedNote): boolean =>
+    isInFolder && spanPartOf(run.trace) !== undefined
+      ? withoutOtherParts([note], run.trace).length === 0
+      : togetherNotesOf([note], run.trace) !== undefined;
   const further: LoadedRun[] = [];
   const declined: PinnedNote[] = [];
   let { notes } = run;
   while (run.includesDiagram !== undefined && further.length + 1 < MAX_PAGES) {
-    const annotated = notes.find((note) => togetherNotesOf([note], run.trace) !== undefined);
+    const annotated = notes.find(isWanted);
     if (annotated === undefined) break;
     const drawn = inSpanTrace({ ...run, notes }, annotated.part!);
     const isOwn = ({ part }: PinnedNote): boolean => part === annotated.part || relationTo(drawn.trace, part) === 'own';
     const own = drawn.notes.filter(isOwn);
     const together = explainedOf(drawn.trace)?.explanation.together;
-    if (together && run.includesDiagram({ together, noteCount: own.length })) further.push({ ...drawn, notes: own });
+    const isIncluded = together ? run.includesDiagram({ together, noteCount: own.length }) : isInFolder;
+    if (isIncluded) further.push({ ...drawn, notes: own, isSample: run.isSample });
     else declined.push(...notes.filter(isOwn));
     notes = notes.filter((note) => !isOwn(note));
   }
-  const loaded = withOwnNotes({ ...run, notes: [...notes, ...declined] }, true);
-  return [{ ...loaded, missing: [...(loaded.missing ?? []), ...omittedParts(run.trace, further)] }, ...further];
+  const rest = [...notes, ...declined];
+  const replacement = isInFolder && withoutOtherParts(rest, run.trace).length === 0 ? further.shift() : undefined;
+  const first = withOwnNotes({ ...(replacement ?? run), notes: [...(replacement?.notes ?? []), ...rest] }, true);
+  return [{ ...first, missing: [...(first.missing ?? []), ...omittedParts(first.trace, further)] }, ...further];
 }
 
 export function pageExecutionOf(trace: Trace): Page['execution'] {
@@ -144,7 +155,7 @@ function withOwnNotes(loaded: LoadedRun, isWholeFile: boolean): LoadedRun {
 
 /** Names the other traces or executions of a file. A trace is named by its id, which reveals nothing of its request. */
 function omittedParts(trace: Trace, further: readonly LoadedRun[] = []): string[] {
-  const drawn = [{ trace }, ...further].flatMap((run) => tracesOfReference(togetherPartOf(run.trace)));
+  const drawn = [{ trace }, ...further].flatMap((run) => tracesOfReference(referenceOf(run.trace)));
   const traces = explainedOf(trace)?.others?.flatMap(({ summary }) => {
     if (drawn.includes(summary.trace)) return [];
     const reference = traceReference(summary.trace);
