@@ -60,6 +60,6 @@ export function bundledGallery(): Gallery {
   if (gallery !== undefined) return gallery;
   const topics = readdirSync(join(root, 'media/topics')).map((name) => `media/topics/${name}`);
   const others = [GLOSSARY, ...topics].map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
-  gallery = buildGallery([...bundledFiles('.scenario.yaml'), ...bundledFiles('.md'), ...others]);
+  gallery = buildGallery([...['.scenario.yaml', '.md', '.log', '.otlp.jsonl'].flatMap(bundledFiles), ...others]);
   return gallery;
 }

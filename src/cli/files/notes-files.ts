@@ -39,9 +39,9 @@ export interface WorkspaceNotes {
   readonly publication: Publication;
   /** Resolves to the address of a path in the publication and in the workspace. */
   keyOf(path: string): Promise<string>;
-  /** Resolves to the published notes on the run at a path, which may be that of a bundled scenario. */
+  /** Resolves to the published notes on the run at a path, which may be that of a bundled run. */
   notesOf(path: string): Promise<ReaderNote[]>;
-  /** Resolves to the files in and below a folder, and the other scenarios on which they have notes. */
+  /** Resolves to the files in and below a folder, and the other scenarios and bundled recordings on which they have notes. */
   contentOf(folder: string): Promise<FolderContent>;
   workspace(): Promise<Workspace>;
   /** Resolves to a warning for each notes file that no run shows, or that is not parsed completely. */
@@ -69,8 +69,9 @@ export async function workspaceNotes(input: string, bases: readonly string[] = [
   const root = repositoryOf(home) ?? (home.startsWith(cwd) ? cwd : home);
   const search = searchFiles(DISK, root);
   const byName = search.then(({ files: found }) => groupedByName(found));
+  const { scenarios: lessons, logs: samples } = gallery();
   const bundled = new Map(
-    gallery().scenarios.map(({ path }) => [bundledPath(path), path.replace('media/', BUNDLED_PREFIX)]),
+    [...lessons, ...samples].map(({ path }) => [bundledPath(path), path.replace('media/', BUNDLED_PREFIX)]),
   );
   const ownerOf = createOwnerRule({
     roots: [root, cwd, home],
@@ -115,7 +116,8 @@ export async function workspaceNotes(input: string, bases: readonly string[] = [
       const pathOf = (address: string): string => address.slice(start.length);
       const own = found.map(pathOf).map((path) => ({ address: joinPath(folder, path), path }));
       const annotated = (await files).flatMap(({ address: file, runs: [run = ''] }) => {
-        if (!file.startsWith(start) || run.startsWith(start) || !isScenarioFile(run)) return [];
+        const isExported = isScenarioFile(run) || bundledPaths.has(run);
+        if (!file.startsWith(start) || run.startsWith(start) || !isExported) return [];
         return { address: addressOf(run), path: folderOf(pathOf(file)) + baseName(run), notesFile: file };
       });
       return { files: [...own, ...annotated], unreadable: unreadable.map(pathOf), isComplete };

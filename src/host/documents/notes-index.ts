@@ -102,7 +102,7 @@ export function registerNotesIndex(gallery: () => Promise<Gallery>, local: Local
       [...(await searched()).incompleteRoots].map((root) => incompleteSearchWarning(nameOf(uriAt(root)))),
     workspaceFiles: async () => ({
       roots: rootAddresses(),
-      bundled: (await gallery()).scenarios.map((scenario) => addressOfUri(uriOf(scenario))),
+      bundled: await gallery().then(({ scenarios, logs }) => [...scenarios, ...logs].map(uriOf).map(addressOfUri)),
       namesIn: (folder) => filesIn(uriAt(folder), /./),
       filesNamed: async (name) => (await searched()).filesNamed(name),
       titleOf,

@@ -110,7 +110,7 @@ async function contentOf(folder: Uri): Promise<FolderContent> {
   const pathOf = (file: string): string => file.slice(prefixLength);
   const own = files.map(pathOf).map((path) => ({ address: Uri.joinPath(folder, path).toString(), path }));
   const annotated = (await annotatedRuns(files.filter(isNotesFile).map(uriAt)))
-    .filter(({ run }) => isScenario(run) && pathInside(folder, run) === undefined)
+    .filter(({ run }) => (isScenario(run) || isBundled(run)) && pathInside(folder, run) === undefined)
     .map(({ file, run }) => ({ address: run.toString(), path: folderOf(pathOf(file)) + nameOf(run), notesFile: file }));
   return { files: [...own, ...annotated], unreadable: unreadableFolders.map(pathOf), isComplete };
 }

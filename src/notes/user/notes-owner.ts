@@ -5,7 +5,7 @@
  * 2. A broken link is resolved by moved-file.ts, with the run's title that the link stores.
  * 3. A file without a link names its run by its file name.
  *
- * An address is an absolute path with slashes, and `faultline:/…` for a bundled scenario. A folder ends with a slash.
+ * An address is an absolute path with slashes, and `faultline:/…` for a bundled run. A folder ends with a slash.
  * Names are compared in composed form (NFC), because archives and macOS can decompose a letter such as “й”.
  * A name in another case matches if no file has the exact name, because Windows and macOS open such a link.
  */
@@ -22,6 +22,7 @@ import { folderOf, runName } from './run-name';
 
 export interface WorkspaceFiles {
   readonly roots: readonly string[];
+  /** The addresses of the bundled scenarios and recordings. */
   readonly bundled: readonly string[];
   namesIn(folder: string): Promise<readonly string[]>;
   /** `name` also matches names in another case or composition. */

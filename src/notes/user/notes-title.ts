@@ -1,5 +1,5 @@
 /**
- * The title of a notes file, which links to its run. A bundled scenario has no address outside VS Code, so the title
+ * The title of a notes file, which links to its run. A bundled run has no address outside VS Code, so the title
  * names it in a comment instead.
  */
 import { baseName } from '../../base/files/relative-path';

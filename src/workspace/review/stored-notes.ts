@@ -40,7 +40,8 @@ export function storedNotesOf(workspace: Workspace, gallery: Gallery): StoredNot
   const { variants, chapterOf } = indexRuns(workspace, gallery);
   const { rootOf } = variants;
   const scenarioKeys = new Set(workspace.scenarios.map(({ key }) => key));
-  const isKnownScenario = (run: string): boolean => run.startsWith(BUNDLED_PREFIX) || scenarioKeys.has(run);
+  const isKnownScenario = (run: string): boolean =>
+    run.startsWith(BUNDLED_PREFIX) ? isScenarioFile(run) : scenarioKeys.has(run);
   const filesOf = (run: string): Workspace['annotations'] => annotations.filter(({ runs }) => runs.includes(run));
   const visibleNotesOn = memoize((run: string) =>
     withoutCopies(filesOf(run).map(({ notesFile, notes }) => ({ address: notesFile, notes })))

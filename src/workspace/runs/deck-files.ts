@@ -48,8 +48,8 @@ export async function deckFiles(inputs: readonly string[], environment: Environm
     }
     if (!content.isComplete) omissions.push(`${nameOf(input)} has too many subfolders, so some were not searched.`);
     for (const path of content.unreadable.toSorted()) unreadable.push(path || `${nameOf(input)}/`);
-    const pages = content.files.filter(({ path }) => PAGE_FILE.test(path)).sort(byFolderAndName);
-    const others = content.files.map(({ path }) => path).filter(isDataFile);
+    const pages = content.files.filter(isPage).sort(byFolderAndName);
+    const others = pathsOf(content.files.filter((file) => !isPage(file))).filter((path) => DATA_FILE.test(path));
     const own = withoutRepeats(
       pages.filter(({ path }) => !isNested(path)),
       [],
@@ -88,8 +88,9 @@ export function isPageOrDataFile(path: string): boolean {
   return PAGE_FILE.test(path) || DATA_FILE.test(path);
 }
 
-function isDataFile(path: string): boolean {
-  return !PAGE_FILE.test(path) && DATA_FILE.test(path);
+/** A file that is listed for its notes is a run, whatever its name. */
+function isPage({ path, notesFile }: FolderFile): boolean {
+  return notesFile !== undefined || PAGE_FILE.test(path);
 }
 
 function isNested(path: string): boolean {
