@@ -51,11 +51,11 @@ export const SHOTS = [
   { name: 'signs', size: [1280, 720], play: showLegend },
   { name: 'topic-hover', size: [900, 560], play: showHover },
   { name: 'passage', size: [1060, 890], play: showPassage },
-  { name: 'trace', size: [1280, 740], play: showTrace },
+  { name: 'trace', size: [1280, 700], play: showTrace },
   { name: 'failover', size: [1280, 860], play: showFailover },
   // These shots write files, so they come last.
   { name: 'note', size: [1000, 600], play: showNote },
-  { name: 'remarks', size: [900, 1200], play: showRemark },
+  { name: 'remarks', size: [900, 1500], play: showRemark },
   { name: 'own-services', size: [1280, 908], play: showStarter },
   { name: 'puzzle', size: [1280, 760], play: showPuzzle },
 ];
@@ -217,8 +217,7 @@ async function showPassage(page, frame) {
 async function showTrace(page, frame) {
   await openFile(page, TRACE_FILE);
   const view = await frameWith(page, '.finding');
-  // This trace opens as the sequence diagram of its incident.
-  await view.locator('.view-switch button:visible', { hasText: 'Timeline' }).click();
+  await press(view, 'End');
   await frame(view);
 }
 

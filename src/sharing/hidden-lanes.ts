@@ -18,7 +18,7 @@ interface Recording {
 }
 
 /** The role of a hidden lane, and the start of its placeholder. */
-const HIDDEN = 'hidden lane';
+const HIDDEN = 'hidden node';
 /** These fields have fixed words, which a lane can have as its name too. */
 const FIXED_FIELDS: ReadonlySet<string> = new Set(['reason', 'fate', 'status', 'role', 'is']);
 

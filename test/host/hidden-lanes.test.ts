@@ -67,7 +67,7 @@ test.each<[string, string, Page['scene']]>([
     expect.soft([text.includes('shop'), text.match(/.{0,30}unseen.{0,30}/g)], entry).toEqual([true, null]);
   }
   const { run, html } = (await sharer.share('present')).deck!.pages[0]!;
-  if (content === SPANS) expect(html, 'the failure stays').toMatch(/hidden lane 1 hidden operation \d failed/);
+  if (content === SPANS) expect(html, 'the failure stays').toMatch(/hidden node 1 hidden operation \d failed/);
   if (run === undefined) return;
   const open = openRun(run, 900);
   expect([open.laneXs.length, openSequence(open).whole.heads.length]).toEqual([2, 2]);

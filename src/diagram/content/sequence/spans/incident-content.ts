@@ -132,7 +132,7 @@ function footerOf({ incident, parties }: LineContext, drawn: readonly Party[]): 
   const drawnNames = new Set(drawn.map(({ name }) => name));
   const names = incident.foldedLanes.map((lane) => parties.at(lane).name).filter((name) => !drawnNames.has(name));
   const calls = `Folded: ${groupedCountText(count, 'call')}`;
-  const lanes = `and the ${names.length === 1 ? 'lane' : 'lanes'} ${listText(names, MAX_NAMED_LANES)}`;
+  const lanes = `and the ${names.length === 1 ? 'node' : 'nodes'} ${listText(names, MAX_NAMED_LANES)}`;
   const parts = names.length === 0 ? [calls] : [`${calls},`, lanes];
   const text = parts.join(' ');
   const fold = { id: 'all', text, name: `Show all ${groupedCountText(incident.callCount, 'call')}` } as const;
