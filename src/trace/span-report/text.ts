@@ -261,12 +261,11 @@ export function findingPhrase(recorded: Finding): FindingPhrase {
       return recordedPhrase(finding);
     case 'retry':
       return withOperations(retryPhrase(finding), finding.operations ?? []);
-    case 'repeated':
-      return {
-        before: `${caller} calls `,
-        subject: target,
-        after: ` ${times}, ${finding.atOnce > 1 ? `at most ${finding.atOnce} concurrently` : 'sequentially'}: ${duration}.${finding.mayDiffer ? ' The spans omit the tables, so these may be different queries.' : ''}`,
-      };
+    case 'repeated': {
+      const order = finding.atOnce > 1 ? `at most ${finding.atOnce} concurrently` : 'sequentially';
+      const caveat = finding.mayDiffer ? ' The spans omit the tables, so these may be different queries.' : '';
+      return { before: `${caller} calls `, subject: target, after: ` ${times}, ${order}: ${duration}.${caveat}` };
+    }
     case 'pool': {
       const connections = spans.length > 1 ? 'connections' : 'a connection';
       const waits = spans.length > 1 ? ` (${grouped(spans.length)} waits).` : '.';
