@@ -253,7 +253,8 @@ async function showRemark(page, frame) {
   await openFile(page, STUDY_FILE);
   await page.locator('.view-line').first().waitFor();
   await page.keyboard.press('ControlOrMeta+Shift+V');
-  const view = await frameWith(page, '.markdown-body blockquote');
+  // The preview reloads when the diagram with its slider replaces the image.
+  const view = await frameWith(page, '.markdown-body input[type=range]');
   await runCommand(page, 'Clear All Notifications');
   await frame(view, { subject: view.locator('h2, blockquote') });
 }
