@@ -13,3 +13,10 @@ test('a YAML file without the version key is not read as a scenario', async () =
   const { err } = await faultline('explain', file('compose.yaml', 'services: {}\n'), '--seed', '2');
   expect(err).toContain('--seed is for scenarios');
 });
+
+test('an export without --out shows how to name its page', async () => {
+  expect(await faultline('export', 'reply-lost')).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('--out page.html'),
+  });
+});
