@@ -30,8 +30,10 @@ test('opens at the first finding, and selects spans from the findings, the time 
   expect(await page.locator('.finding.selected').innerText()).toContain('The work may have been done twice');
 
   await page.getByRole('button', { name: /^storefront called/ }).click();
-  await expect.poll(span).toContain('The operation was aborted due to timeout');
+  // The diagram of a retry marks its last attempt.
+  await expect.poll(span).toMatch(/storefront → payments POST\s+48 ms, from 475 ms/);
   await view.tab('Findings');
+  expect(await page.locator('.finding.selected').innerText()).toContain('The operation was aborted due to timeout');
   await page
     .locator('.time')
     .getByRole('button', { name: /authorize card/ })
