@@ -39,6 +39,8 @@ export interface LedgerMember {
   readonly votes: readonly { readonly event: number; readonly granted: boolean }[];
   /** The first count event that includes its vote, or -1. */
   readonly counted: number;
+  /** The event that shows that its vote reached the counter at a later time than the quorum, or -1. */
+  readonly late: number;
 }
 
 export interface EarlierQuorum {
@@ -55,18 +57,18 @@ export interface EarlierQuorum {
 
 /**
  * A member's status in a round at a step. `counted`: its vote was counted no later than the quorum. `voted`: it has
- * voted but is not counted yet. `late`: it voted or was counted after the quorum. `refused`: it denied its vote.
- * `none`: it has not voted.
+ * voted but is not counted. `late`: its vote was cast, received or counted at a later time than the quorum.
+ * `refused`: it denied its vote. `none`: it has not voted.
  */
 export type VoteMark = 'counted' | 'voted' | 'late' | 'refused' | 'none';
 
-export function markAt({ crossed }: LedgerRound, { votes, counted }: LedgerMember, step: number): VoteMark {
-  const hasQuorum = crossed >= 0 && crossed <= step;
-  if (counted >= 0 && counted <= step) return hasQuorum && counted > crossed ? 'late' : 'counted';
+export function markAt({ votes, counted, late }: LedgerMember, step: number): VoteMark {
+  if (late >= 0 && late <= step) return 'late';
+  if (counted >= 0 && counted <= step) return 'counted';
   let mark: VoteMark = 'none';
   for (const { event, granted } of votes) {
     if (event > step) break;
-    if (granted) return hasQuorum ? 'late' : 'voted';
+    if (granted) return 'voted';
     mark = 'refused';
   }
   return mark;

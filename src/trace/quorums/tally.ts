@@ -1,7 +1,9 @@
 /** The ledger's mutable record of one vote count, and its conversion to the `LedgerRound` that the view displays. */
 import type { Plain, PlainObject } from '../../base/plain';
 import { plainText } from '../../base/wording/text';
+import { KIND } from '../../kernel/event';
 import type { Ballot } from '../inferred-facts';
+import { nodeOf } from '../trace';
 import type { Trace } from '../trace';
 import type { EarlierQuorum, LedgerMember, LedgerRound } from './ledger-round';
 import type { NodeRoles } from './node-roles';
@@ -45,6 +47,7 @@ export function toLedgerRound(tally: Tally, trace: Trace, roles: NodeRoles): Led
       .slice(0, MAX_MEMBER_VOTES)
       .map(({ event, granted }) => ({ event, granted })),
     counted: counted.get(name) ?? -1,
+    late: lateEvent(tally, name, trace),
   }));
   return {
     place: index,
@@ -60,6 +63,23 @@ export function toLedgerRound(tally: Tally, trace: Trace, roles: NodeRoles): Led
     members,
     ...(previous === undefined ? {} : { before: compareQuorums(tally, previous, trace, roles) }),
   };
+}
+
+/** The order of simultaneous events is arbitrary, so only a later time makes a vote late. A lost vote is not late. */
+function lateEvent({ ballot, counted, counter, crossed }: Tally, member: string, trace: Trace): number {
+  if (crossed < 0) return -1;
+  const vote = ballot.votes.find(({ voter, granted }) => granted && voter === member)?.event;
+  const received = counted.get(member) ?? (vote === undefined ? undefined : deliveryOfVote(trace, vote, counter));
+  return [vote, received].find((event) => event !== undefined && trace.t[event]! > trace.t[crossed]!) ?? -1;
+}
+
+/** Returns the counter's receipt of the message that the handler of a vote sent. */
+function deliveryOfVote(trace: Trace, vote: number, counter: string): number | undefined {
+  for (let i = vote + 1; i < trace.length && trace.cause[i] === trace.cause[vote]; i++) {
+    const outcome = trace.kind[i] === KIND.send ? trace.partner[i]! : -1;
+    if (trace.kind[outcome] === KIND.deliver && nodeOf(trace, outcome) === counter) return outcome;
+  }
+  return undefined;
 }
 
 function memberNames({ role, ballot, counted }: Tally, roles: NodeRoles): string[] {

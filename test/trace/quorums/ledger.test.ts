@@ -23,7 +23,7 @@ function roundsOf(trace: Trace): readonly LedgerRound[] {
 
 /** Formats each member's status at a step, such as `s1 late, s2 counted`. */
 function marks(round: LedgerRound, step: number): string {
-  return round.members.map((member) => `${member.name} ${markAt(round, member, step)}`).join(', ');
+  return round.members.map((member) => `${member.name} ${markAt(member, step)}`).join(', ');
 }
 
 describe('election', () => {
@@ -47,6 +47,15 @@ describe('election', () => {
 });
 
 describe('rounds', () => {
+  test('have no late vote at the instant of the quorum', () => {
+    expect(marks(roundsOf(bundled('paxos-duel'))[0]!, Infinity)).toBe('a1 counted, a2 counted, a3 voted');
+  });
+  test('have no late vote if the voter’s reply is lost', () => {
+    const text = bundledFiles('/raft-election.scenario.yaml')[0]!.text;
+    const lossy = `${text}\nfaults:\n  - lose: { type: RequestVoteReply, from: s2, nth: 1 }\n`;
+    const [term] = roundsOf(runScenario(parseScenario(lossy, MODELS).scenario!).trace);
+    expect(marks(term!, Infinity)).toContain('s2 voted');
+  });
   test('are separate per candidate, and a vote for one counts as refused for the other', () => {
     const [a, b, nextTerm] = roundsOf(bundled('raft-split-vote'));
     expect([a!.round, b!.round, nextTerm!.round]).toEqual(['term 1', 'term 1', 'term 2']);

@@ -140,7 +140,7 @@ export class LedgerPanel extends LitElement {
   }
 
   #vote(round: LedgerRound, member: LedgerMember, shared: readonly string[]): TemplateResult {
-    const mark = markAt(round, member, this.step);
+    const mark = markAt(member, this.step);
     const event = markEvent(member, this.step);
     const description = this.#describeVote(member, mark, shared);
     const marker = html`<span class="ring ${mark} ${shared.includes(member.name) ? 'shared' : ''}">${glyph(GLYPHS[mark])}</span>`;
