@@ -17,6 +17,7 @@ import { findHighlight } from '../../scenario/run/highlight';
 import { isTogetherReference, partName, referenceOf, relationTo, tracesOfReference } from '../../trace/file-parts';
 import { findEventByKey } from '../../trace/span-report/event-keys';
 import { explainedOf } from '../../trace/span-report/explained';
+import { eventOfInferredLane } from '../../old-forms/inferred-lane';
 import { eventOfRequestLane } from '../../old-forms/request-lanes';
 import { splitPart } from './part-heading';
 import { spanSuffix } from './span-heading';
@@ -89,8 +90,10 @@ export function pinReaderNote(
     return { ...pinned, ...pinOf(place), was, writtenAt: caption };
   }
   if (pinned.was === undefined) return pinned;
-  const requestStart = eventOfRequestLane(trace, place.lane);
-  if (requestStart !== undefined) return onEvent(pinned, requestStart);
+  const { lane } = place;
+  const ofLane =
+    lane === undefined ? undefined : (eventOfRequestLane(trace, lane) ?? eventOfInferredLane(trace, lane, part));
+  if (ofLane !== undefined) return onEvent(pinned, ofLane);
   const isDetached = place.at !== undefined && hasLostLine(trace, place.at);
   return { ...pinned, ...(caption !== pinned.pin && { was: `at “${caption}”` }), ...(isDetached && { isDetached }) };
 }

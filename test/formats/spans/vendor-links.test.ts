@@ -8,6 +8,7 @@ import { parseNotesFile } from '../../../src/notes/user/notes-file';
 import { findSpanEvent, keyOfId } from '../../../src/notes/user/span-location';
 import { spanAtEvent } from '../../../src/trace/span-report/event-span';
 import { explainedOf } from '../../../src/trace/span-report/explained';
+import { kindOf, nodeOf } from '../../../src/trace/trace';
 import { pinReaderNotes } from '../../../src/workspace/runs/reader-notes';
 import { spanFile } from '../../span-analysis/spans';
 import { arrows, open } from '../drawn';
@@ -151,6 +152,19 @@ it('finds the note on a consumer that was stored as a server span', () => {
   const { trace } = open(bytesOf(appInsights(insightsLinks)));
   const event = findSpanEvent(trace, keyOfId({ trace: B, id: 'b1', kind: 'server', role: 'start' }));
   expect(trace.header.nodes[trace.node[event]!]?.id).toBe('billing');
+});
+
+it.each([
+  ['kafka', '1001', 'send on shop'],
+  ['kafka', '1002', 'deliver on billing'],
+  ['rabbitmq', '1001', 'at “A queue”'],
+])('opens a note on the replaced lane %s of the trace %s at its message', (lane, id, place) => {
+  const queue = { 'messaging.system': 'kafka', 'peer.service': 'kafka' };
+  const [send, consumer] = datadog({}, { ...queue, '_dd.span_links': hexLinks }) as object[];
+  const { trace } = open(bytesOf([{ ...send, meta: { ...queue, 'span.kind': 'producer' } }, consumer]));
+  const { notes } = parseNotesFile(`## A queue (in trace “${id}”) <!-- Lane ${lane} -->\n\nWhy?\n`);
+  const { event, was } = pinReaderNotes(notes, trace, [])[0]!;
+  expect(was ?? `${kindOf(trace, event)} on ${nodeOf(trace, event)}`).toBe(place);
 });
 
 describe('a reference that counts the events of one of the joined traces', () => {
