@@ -1,6 +1,7 @@
 /** The rows and bars that a selection highlights. */
+import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { SpanSelection } from '../../trace/span-report/selection';
-import { barOfSpan, nearestBar } from './bars';
+import { barOfSpan, hasOwnBar, nearestBar } from './bars';
 import { drawRect, keyFor } from './frame';
 import type { Highlight, TimelineFrame } from './frame';
 import { barSetOf } from './timeline';
@@ -17,7 +18,7 @@ export function highlightOf(timeline: Timeline, selection: SpanSelection): Highl
   const [ownBars, inner]: [number[], number[]] = [[], []];
   const [named, brackets] = [new Set<number>(), new Set<number>()];
   for (const span of spans) {
-    const bar = barOfSpan(bars, span);
+    const bar = isPublishToSpan(timeline, span) ? -1 : barOfSpan(bars, span);
     if (bar < 0) {
       if (inner.length < MAX_INNER_SPANS) inner.push(span);
     } else if (levels.positionOf[bar]! < 0) brackets.add(bar);
@@ -35,7 +36,20 @@ export function highlightOf(timeline: Timeline, selection: SpanSelection): Highl
 /** Returns the row of the first span that a selection names, or -1. */
 export function mainRowOf(timeline: Timeline, selection: SpanSelection): number {
   const [span] = namedSpansOf(timeline, selection);
-  return span === undefined ? -1 : (timeline.rows.rowOf[nearestBar(timeline.bars, span)] ?? -1);
+  if (span === undefined) return -1;
+  const { bars, rows } = timeline;
+  return rows.rowOf[isPublishToSpan(timeline, span) ? bars.localOf[span]! : nearestBar(bars, span)] ?? -1;
+}
+
+/** A publisher does not wait for its consumer, so the time of such a span is a part of the publisher's bar. */
+function isPublishToSpan({ bars, explanation: { spans } }: Timeline, span: number): boolean {
+  const callee = bars.calleeOf[span]!;
+  if (callee < 0 || bars.remoteOf[bars.span[callee]!] === callee || hasOwnBar(bars, span)) return false;
+  const isQueued =
+    spans.role[span] === SPAN_ROLE.producer ||
+    (spans.flags[span]! & SPAN_FLAG.enqueue) !== 0 ||
+    spans.role[bars.span[callee]!] === SPAN_ROLE.consumer;
+  return isQueued && bars.localOf[span]! >= 0;
 }
 
 /** A finding with a verdict is about its repeated operations, and not about the requests that ran them. */

@@ -1,6 +1,6 @@
 /** The first screen of traces that were recorded from real programs. */
 import { expect, test } from 'vitest';
-import { highlightOf } from '../../../src/diagram/timeline/highlight';
+import { highlightOf, mainRowOf } from '../../../src/diagram/timeline/highlight';
 import { targetAt } from '../../../src/diagram/timeline/hit';
 import { rowName } from '../../../src/diagram/timeline/row-names';
 import { omittedText } from '../../../src/diagram/timeline/timeline';
@@ -147,6 +147,25 @@ test('everything: each span has a bar and each log has a mark', () => {
   expect(new Set(timeline.bars.span.subarray(0, timeline.bars.length)).size).toBe(50);
   expect(countOf(draw(timeline, { heightPx: 2000 }), 'span-log')).toBe(117);
   expect(omittedText(timeline)).toBe('');
+});
+
+test('a publish highlights the row of its publisher, and not that of its consumer', () => {
+  const timeline = timelineOf(
+    traceOfSpans([
+      { on: 'shop', ms: [0, 30], kind: 'server' },
+      { on: 'shop', ms: [5, 25], kind: 'producer', parent: 0 },
+      { on: 'billing', ms: [40, 60], kind: 'consumer', parent: 1 },
+    ]),
+  );
+  const rowsOf = (span: number): number[] => [
+    ...highlightOf(timeline, { spans: [span] }).rows,
+    mainRowOf(timeline, { spans: [span] }),
+  ];
+  expect([0, 1, 2].map(rowsOf)).toEqual([
+    [0, 0],
+    [0, 0],
+    [1, 1],
+  ]);
 });
 
 test('a selection highlights its rows, and outlines its bars only if the row has others', () => {
