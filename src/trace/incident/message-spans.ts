@@ -25,6 +25,19 @@ export function messageBeside({ messages }: Explanation, span: number): QueueMes
   return otherSpans.get(messages)!.get(span);
 }
 
+/** Returns the span of the delivery that a poll or a second instrumentation records again: the next one on its lane. */
+export function deliveryBeside(
+  explanation: Explanation,
+  record: number,
+  isCandidate: (span: number) => boolean = () => true,
+): number | undefined {
+  const { lane, start } = explanation.spans;
+  const candidates = (messageBeside(explanation, record)?.deliveries ?? [])
+    .map(({ span }) => span)
+    .filter((span) => lane[span] === lane[record] && isCandidate(span));
+  return candidates.find((span) => start[span]! >= start[record]!) ?? candidates.at(-1);
+}
+
 /** Returns the delivery in whose missing handler a span ran. */
 export function missingHandlerOf(explanation: Explanation, span: number): Delivery | undefined {
   const delivery = messageSpanOf(explanation, span)?.delivery;

@@ -9,7 +9,7 @@ import { treeOf } from '../span-report/tree';
 import type { Columns } from '../trace';
 import { callsOf, senderOf } from './calls';
 import type { Call } from './incident';
-import { messageBeside, missingHandlerOf } from './message-spans';
+import { deliveryBeside, missingHandlerOf } from './message-spans';
 
 export interface Row {
   /** Undefined for the work of a span that has no arrow. */
@@ -143,11 +143,8 @@ function deliveryRecordedBy<R extends Row>(
 ): R | undefined {
   const { spans } = explanation;
   if (row.call?.kind !== 'delivery' || hasFlag(spans, row, SPAN_FLAG.failed)) return undefined;
-  const drawn = (messageBeside(explanation, row.span)?.deliveries ?? []).filter(
-    ({ span }) => ofSpan[span]?.call?.handler === span && spans.lane[span] === spans.lane[row.span],
-  );
-  const next = drawn.find(({ span }) => spans.start[span]! >= spans.start[row.span]!) ?? drawn.at(-1);
-  return next && ofSpan[next.span];
+  const delivery = deliveryBeside(explanation, row.span, (span) => ofSpan[span]?.call?.handler === span);
+  return delivery === undefined ? undefined : ofSpan[delivery];
 }
 
 function createRowFactory(

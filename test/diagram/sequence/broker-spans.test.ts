@@ -70,6 +70,29 @@ describe.for(Object.entries(RECORDINGS))('%s', ([broker, spans]) => {
   });
 });
 
+describe('a poll that records a delivery again', () => {
+  const publish = span('root/message', 3, 4, messaging('kafka', 'producer', 'publish'));
+  const poll = { ...messaging('kafka', 'consumer', 'receive'), trace: 'poll', links: toMessage };
+  const handler = messaging('kafka', 'consumer', 'process');
+  const saysSame = (spans: readonly Span[], story: boolean): boolean[] =>
+    drawn([publish, ...spans], story).rows.flatMap((row) =>
+      row.startsWith('kafka to shipping') ? row.includes('same delivery') : [],
+    );
+
+  it('refers to that delivery only if its arrow is not folded', () => {
+    const spans = [span('poll', 5, 9, { ...poll, failed: true }), span('message/process', 40, 80, handler)];
+    expect([saysSame(spans, true), saysSame(spans, false)]).toEqual([[false], [true, false]]);
+  });
+
+  it.for([true, false])('does not refer to a handler without an arrow, with story: %s', (story) => {
+    const spans = [
+      span('poll', 5, 9, poll),
+      span('poll/process', 40, 80, { ...handler, trace: 'poll', links: toMessage }),
+    ];
+    expect(saysSame(spans, story)).toEqual([false]);
+  });
+});
+
 it('draws a write that follows the publish of a failed consumer’s message', () => {
   const call = { service: 'shipping', kind: 'client', attributes: { 'http.request.method': 'GET' } } as const;
   const { rows } = drawn(

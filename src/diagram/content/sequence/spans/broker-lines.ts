@@ -24,6 +24,8 @@ interface Brokers {
   readonly replies: ReadonlyMap<number, Call>;
   /** The other calls to a broker, such as an acknowledgement. Their replies are in `replies` too. */
   readonly settlements: ReadonlyMap<number, Call>;
+  /** The spans of all deliveries that have an arrow. */
+  readonly deliverySpans: ReadonlySet<number>;
 }
 
 const NO_PEER = { id: '', lane: NO_LANE };
@@ -40,6 +42,7 @@ export function brokersOf(columns: Scene['columns'], explanation: Explanation): 
       parties,
       publishes: indexed('publish', 'request'),
       deliveries: indexed('delivery', 'request'),
+      deliverySpans: new Set(calls.flatMap(({ kind, span }) => (kind === 'delivery' ? span : []))),
       replies: new Map([...indexed('publish', 'response'), ...indexed('call', 'response')]),
       settlements: indexed('call', 'request'),
     });
@@ -54,7 +57,7 @@ export function withBrokerLines(
   lines: readonly MessageLine[],
 ): MessageLine[] {
   const { axis, lanes, scene } = frame;
-  const { deliveries, parties, publishes, replies, settlements } = brokersOf(scene.columns, explanation);
+  const { deliveries, deliverySpans, parties, publishes, replies, settlements } = brokersOf(scene.columns, explanation);
   if (publishes.size + deliveries.size === 0) return [...lines];
   const laneOf = (party: number): number => Math.max(laneIndexOf(lanes, party), NO_LANE);
   const brokerLane = (party: number): number => lanes.count + party;
@@ -89,7 +92,7 @@ export function withBrokerLines(
   }
 
   function queuedLine(call: Call, message: Message, from: number, to: number): MessageLine & { is: 'arrow' } {
-    const { name, remarks } = queueLabel(scene.columns, explanation, call);
+    const { name, remarks } = queueLabel(scene.columns, explanation, call, { deliverySpans });
     return {
       is: 'arrow',
       name,

@@ -139,7 +139,7 @@ function requestLine(
   call: DrawnCall,
   { events = [], failure, remark, status }: Outcome,
 ): PlacedLine {
-  const { explanation, parties, rankOf, scene, timeOf } = context;
+  const { deliverySpans, explanation, parties, rankOf, scene, timeOf } = context;
   const { firstEvent, lastEvent } = explanation.spans;
   const { handler, kind, request, span } = call;
   const [from, to] = parties.endsOf(call);
@@ -151,7 +151,9 @@ function requestLine(
   const arrival = isHandled ? (delivery >= 0 ? delivery : firstEvent[handler]!) : -1;
   const start = kind === 'delivery' || request < 0 ? arrival : request;
   const queued =
-    kind === 'call' ? undefined : queueLabel(scene.columns, explanation, call, context.equalSpans(span, start));
+    kind === 'call'
+      ? undefined
+      : queueLabel(scene.columns, explanation, call, { equal: context.equalSpans(span, start), deliverySpans });
   const name = shortLabel(queued?.name ?? callName(context, call));
   const remarks = [...(queued?.remarks ?? []), call.attempt, remark, call.isUnordered && ORDER_UNKNOWN]
     .filter(Boolean)

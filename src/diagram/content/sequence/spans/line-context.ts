@@ -20,6 +20,8 @@ export interface LineContext {
   readonly explanation: Explanation;
   readonly incident: Incident;
   readonly parties: Parties;
+  /** The spans of the deliveries that are not folded. */
+  readonly deliverySpans: ReadonlySet<number>;
   /** Returns the number of a span's request, if the diagram has several requests. The first is 1. */
   requestOf(span: number): number | undefined;
   rankOf(event: number): number;
@@ -68,6 +70,7 @@ export function createLineContext(scene: Scene, explanation: Explanation, incide
     incident,
     requestOf: (span) => explanation.together?.requestOfSpan[span] || undefined,
     parties: createParties(columns, explanation),
+    deliverySpans: new Set(incident.calls.flatMap(({ kind, span }) => (kind === 'delivery' ? span : []))),
     rankOf: (event) => moved.get(event)?.rank ?? event,
     timeOf: (event) => (event >= 0 && hasTime(scene, event) ? columns.t[event] : undefined),
     hasInnerLines: (span) => outer.has(span),

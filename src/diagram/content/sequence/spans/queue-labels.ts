@@ -2,7 +2,7 @@
 import { addTo } from '../../../../base/structures/collections';
 import { grouped } from '../../../../base/wording/count';
 import type { Call } from '../../../../trace/incident/incident';
-import { messageBeside } from '../../../../trace/incident/message-spans';
+import { deliveryBeside, messageBeside } from '../../../../trace/incident/message-spans';
 import type { Delivery, QueueMessage } from '../../../../trace/queues/queue-message';
 import type { Explanation } from '../../../../trace/span-report/explanation';
 import { labelOf } from '../../../../trace/trace';
@@ -13,6 +13,14 @@ interface QueueLabel {
   readonly name: string;
   /** Such as “delivery 2” and “in a batch of 4”. */
   readonly remarks: readonly string[];
+}
+
+/** What the diagram draws around an arrow. */
+interface DrawnAround {
+  /** Set if the arrow's row stands for several rounds. It has their spans if they are known. */
+  readonly equal?: readonly number[] | undefined;
+  /** The spans of the deliveries that have an arrow. */
+  readonly deliverySpans?: ReadonlySet<number>;
 }
 
 /** The consumer of a delivery, if it exported its calls but not its own span. */
@@ -28,15 +36,12 @@ interface QueueIndex {
 
 const indexes = new WeakMap<Explanation['messages'], QueueIndex>();
 
-/**
- * `call` is a publish or a delivery. Without a message in the model, it keeps the label of its event. `equal` is set if
- * its row stands for several rounds, and has their spans if they are known.
- */
+/** `call` is a publish or a delivery. Without a message in the model, it keeps the label of its event. */
 export function queueLabel(
   columns: Columns,
   explanation: Explanation,
   call: Call,
-  equal?: readonly number[],
+  { equal, deliverySpans }: DrawnAround = {},
 ): QueueLabel {
   const { publishes, deliveries } = queueIndex(explanation);
   const published = call.kind === 'publish' ? publishes.get(call.span) : undefined;
@@ -51,7 +56,8 @@ export function queueLabel(
   if (call.kind === 'publish') return publishLabel([message], call.span);
   // A poll that names no message is drawn where it starts, which may precede the publish.
   if (sender === call.span) return { broker: message.broker, name: labelOf(columns, call.request), remarks: [] };
-  return { broker: message.broker, name: message.name, remarks: ['same delivery'] };
+  const hasOtherArrow = deliverySpans?.has(deliveryBeside(explanation, call.span) ?? -1) === true;
+  return { broker: message.broker, name: message.name, remarks: hasOtherArrow ? ['same delivery'] : [] };
 }
 
 export function missingHandlers({ messages }: Explanation): MissingHandler[] {
