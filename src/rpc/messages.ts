@@ -93,6 +93,8 @@ export interface PinnedNote {
   /** The node whose lane the note is on. */
   readonly lane?: string;
   readonly text?: string;
+  /** The text in the scenario, if the run shows another one. It identifies the note, and the form edits it. */
+  readonly writtenText?: string;
   /** `text` parsed as Markdown. Absent for plain text without a highlighted phrase. */
   readonly blocks?: readonly Block[];
   readonly highlight?: Highlight;

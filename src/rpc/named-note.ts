@@ -14,13 +14,16 @@ export interface NamedNote {
   readonly after: number;
 }
 
-type Note = Partial<Pick<NamedNote, 'text' | 'pin' | 'part'>> & { readonly isInNotesFile?: true | undefined };
+type Note = Partial<Pick<NamedNote, 'text' | 'pin' | 'part'>> & {
+  readonly writtenText?: string;
+  readonly isInNotesFile?: true | undefined;
+};
 
 export function nameNote(notes: readonly Note[], index: number): NamedNote {
   const note = notes[index]!;
-  const { text = '', pin, part, isInNotesFile } = note;
+  const { pin, part, isInNotesFile } = note;
   return {
-    text,
+    text: storedText(note),
     ...(pin === undefined ? {} : { pin }),
     ...(part === undefined ? {} : { part }),
     ...(isInNotesFile === undefined ? {} : { side: isInNotesFile }),
@@ -34,8 +37,10 @@ export function findNote(notes: readonly Note[], named: NamedNote): number {
   return notes.flatMap((note, index) => (isSameNote(note, wanted) ? [index] : []))[named.after] ?? -1;
 }
 
+function storedText({ text = '', writtenText = text }: Note): string {
+  return writtenText;
+}
+
 function isSameNote(a: Note, b: Note): boolean {
-  return (
-    (a.text ?? '') === (b.text ?? '') && a.pin === b.pin && a.part === b.part && a.isInNotesFile === b.isInNotesFile
-  );
+  return storedText(a) === storedText(b) && a.pin === b.pin && a.part === b.part && a.isInNotesFile === b.isInNotesFile;
 }

@@ -3,7 +3,7 @@ import type { OutdatedNarration } from '../trace/lesson-types';
 import type { DocumentInfo } from './messages';
 
 export function markOutdated(info: DocumentInfo, outdated: OutdatedNarration): void {
-  const { title, hasAbout } = outdated;
+  const { title, about } = outdated;
   const header = { ...info.header, displayTitle: title };
-  Object.assign(info, { outdated, title, header }, hasAbout ? { about: undefined } : {});
+  Object.assign(info, { outdated, title, header }, about === undefined ? {} : { about: about || undefined });
 }

@@ -128,6 +128,8 @@ export interface ScenarioNote {
   readonly lane?: string;
   /** `chapter/page#heading` */
   readonly see?: string;
+  /** Set if `see` was copied from a bundled scenario whose parameters select another method. */
+  readonly isOfOtherMethod?: true;
   /** The text, in Markdown. */
   readonly text?: string | undefined;
   readonly highlight?: HighlightSpec | undefined;

@@ -24,9 +24,11 @@ export interface EffectOrder {
 export interface OutdatedNarration {
   /** The title to show instead, which states no outcome. */
   readonly title: string;
-  /** Whether the scenario's description is among the texts. */
-  readonly hasAbout: boolean;
-  /** The written title, description, notes and verdict, in Markdown. */
+  /** The rest of the scenario's description, which may be empty. Absent if no sentence of it is outdated. */
+  readonly about?: string;
+  /** The rest of each note that has an outdated sentence. */
+  readonly notes: readonly { readonly written: string; readonly current: string }[];
+  /** The outdated sentences of the title, description, notes and verdict, in Markdown. */
   readonly texts: readonly string[];
   /** The words after “Outdated:”. */
   readonly reason: string;

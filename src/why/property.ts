@@ -2,7 +2,7 @@
 import { withoutMarkup } from '../base/markdown/inline-markup';
 import { expectationGoal, goalForInvariant } from '../explore/goal';
 import type { Goal } from '../explore/goal';
-import { notesOfRun } from '../scenario/narration';
+import { notesOfRun, verdictOfSetup } from '../scenario/narration';
 import { recoveryText } from '../scenario/run/recovery';
 import type { Scenario } from '../scenario/scenario';
 import { eventCaption } from '../trace/labels/caption';
@@ -47,9 +47,9 @@ export function violationEvents(trace: Trace): number[] {
 }
 
 /** Returns the verdict of a scenario, if this is the run that it describes. */
-export function writtenVerdict({ verdict }: Scenario, trace: Trace): Sentence | undefined {
+export function writtenVerdict(scenario: Scenario, trace: Trace): Sentence | undefined {
   const sentence = sentenceOf(trace);
-  return sentence?.text === verdict?.text ? sentence : undefined;
+  return sentence?.text === verdictOfSetup(scenario)?.text ? sentence : undefined;
 }
 
 /** Like `writtenVerdict`, but only if it describes a failure, or the cost of one option of a trade-off. */

@@ -4,6 +4,7 @@ import type { DesignChoice } from '../kernel/api/model';
 import type { FaultSpec, WorldSpec } from '../kernel/api/spec';
 import type { FaultSection, RunSections } from '../rpc/run-sections';
 import { faultKeys } from '../scenario/fault-keys';
+import { linkingNotes } from '../scenario/parse/copied-sections';
 import { faultEvents, isPowerCut } from '../scenario/run/fault-events';
 import { runUnjudged } from '../scenario/run/run';
 import { isUnsupportedSetup } from '../scenario/run/unsupported-setup';
@@ -49,7 +50,7 @@ export function runSections(
   const { world } = scenario;
   const overview = world.model.see;
   if (overview === undefined) return undefined;
-  const written = originals.length === 0 ? undefined : scenario.notes.find(({ see }) => see !== undefined)?.see;
+  const written = originals.length === 0 ? undefined : linkingNotes(scenario)[0]?.see;
   return {
     subject: written ?? violationSection(scenario, trace) ?? actingChoice(scenario, trace)?.see ?? overview,
     faults: faultSections(world, trace),

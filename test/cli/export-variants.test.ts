@@ -110,6 +110,18 @@ test('a variant omits the link to its original, but not a note that a reader has
   expect([kept!.html, ...kept!.run!.notes.map(({ html }) => html)].join()).not.toContain('The original run');
 });
 
+test('a page has the variant’s own texts, although an inherited expectation fails', async () => {
+  const texts = 'title: With a key\nabout: The retry has a key.\nalso: { notes: [{ text: My own sentence. }] }';
+  file('keyed.scenario.yaml', `faultline: 1\nextend: reply-lost\nparams: { idempotencyKey: true }\n${texts}\n`);
+  const [page] = (await exported('keyed.scenario.yaml')).pages;
+  const notes = page!.run!.notes.flatMap(({ html }) => html || []);
+  expect([page!.title, page!.html, ...notes]).toEqual([
+    'With a key',
+    '<p>The retry has a key.</p>',
+    '<p>My own sentence.</p>',
+  ]);
+});
+
 test('runs with one title have their paths', async () => {
   for (const name of ['anna/run', 'boris/run', 'other']) file(`same/${name}.scenario.yaml`, PLAIN);
   const { pages } = await exported('same');

@@ -70,7 +70,7 @@ test('My Notes omits the link note of a variant, until the user adds to its text
   expect(await myNotes(window)).toEqual([]);
 
   await settled(window, window.disk.write(variant, text.replace('.yaml).', '.yaml). See **mine**.')));
-  expect(await myNotes(window)).toEqual(['The original run has its own notes: mine. See mine.']);
+  expect(await myNotes(window)).toEqual(['This run is a variant of mine. See mine.']);
 });
 
 test.each([

@@ -2,8 +2,13 @@
 import { expect, test } from 'vitest';
 import { runLive } from '../../src/host/scenario/run/scenario-run';
 import { MODELS } from '../../src/models/registry';
+import { pinNotes } from '../../src/notes/user/pins';
+import { nameNote } from '../../src/rpc/named-note';
+import { sectionOfStep } from '../../src/rpc/note-section';
 import { copyText } from '../../src/scenario/edit/copy-text';
 import { openDraft } from '../../src/scenario/edit/draft';
+import type { Draft } from '../../src/scenario/edit/draft';
+import { newScenarioText } from '../../src/scenario/language/template';
 import { narrationOfOtherSetup } from '../../src/scenario/narration';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runScenario } from '../../src/scenario/run/run';
@@ -12,16 +17,22 @@ import { setupHash } from '../../src/scenario/same-outcome';
 import type { Scenario } from '../../src/scenario/scenario';
 import { titleOf } from '../../src/trace/trace';
 import { writtenVerdict } from '../../src/why/property';
+import { runSections } from '../../src/why/run-sections';
 import { bundledFiles, idOf } from '../bundled';
 import { sampleOf } from '../sampling';
 
 const BUNDLED = bundledFiles('.scenario.yaml');
 
-function copyOf(id: string): { text: string; original: Scenario } {
+function draftOf(id: string): Draft {
   const { text, files } = BUNDLED.find(({ path }) => idOf(path) === id)!;
   const opened = openDraft(text, MODELS, files);
   if (!opened.ok) throw new Error(opened.message);
-  return { text: copyText(opened.draft), original: opened.draft.scenario };
+  return opened.draft;
+}
+
+function copyOf(id: string): { text: string; original: Scenario } {
+  const draft = draftOf(id);
+  return { text: copyText(draft), original: draft.scenario };
 }
 
 function parsed(text: string): Scenario {
@@ -48,6 +59,7 @@ test.for(
   const copy = parsed(text);
   expect(meaningOf(copy)).toEqual(meaningOf(original));
   expect(narrationOfOtherSetup(copy)).toBeUndefined();
+  expect(copy.notes.filter(({ isOfOtherMethod }) => isOfOtherMethod)).toEqual([]);
 });
 
 test('the copy of a variant keeps the layout and the comments of its sections', () => {
@@ -95,7 +107,60 @@ test('a rewritten text is shown beside the folded ones', async () => {
     .replace('and is discarded.', 'and is lost.');
   const { shown, folded } = await shownTexts(edited);
   expect(shown.slice(1)).toEqual([expect.stringContaining('40 ms ahead'), expect.stringContaining('and is lost.')]);
-  expect(folded).toHaveLength(4);
+  expect(folded).toHaveLength(5);
+});
+
+const ACKNOWLEDGED = 'The write is acknowledged after two replicas have stored it, because w = 2.';
+
+test('an edit of one sentence leaves the lesson’s other sentences folded', async () => {
+  const edited = copyOf('quorum-overlaps')
+    .text.replace(/\bw: 2/, 'w: 1')
+    .replace('replica-3 has not received it.', 'replica-3 has never received it.')
+    .replace('so bob reads the write.', 'so bob reads it.')
+    .replace('share a replica.', 'share a replica. This is luck.');
+  const { shown, folded } = await shownTexts(edited);
+  expect(shown.slice(1)).toEqual([
+    'The write misses replica-3, but replica-2 is in both quorums, so bob reads it.',
+    'replica-3 has never received it.',
+    'This is luck.',
+  ]);
+  expect(folded).toContain(ACKNOWLEDGED);
+  expect(folded.join()).not.toMatch(/never|luck/);
+
+  const scenario = parsed(edited);
+  const { trace } = runScenario(scenario);
+  expect(writtenVerdict(scenario, trace)?.result).toBeUndefined();
+  // The form edits the whole text, so that saving it deletes no folded sentence.
+  expect(nameNote(pinNotes(scenario, trace).notes, 0).text).toBe(`${ACKNOWLEDGED} replica-3 has never received it.`);
+});
+
+test('a short sentence of a lesson stays in a scenario that is no copy', async () => {
+  const own = 'faultline: 1\ntitle: Mine\nmodel: isolation\nnotes: [{ text: anna commits. It is late. }]\n';
+  expect((await shownTexts(own)).folded).toEqual([]);
+});
+
+function sectionsOf(text: string): (string | undefined)[] {
+  const scenario = parsed(text);
+  const { trace } = runScenario(scenario);
+  const [{ notes }, sections] = [pinNotes(scenario, trace), runSections(scenario, trace, [{ faults: [] }])];
+  return [...new Set(([[0], 'ending'] as const).map((place) => sectionOfStep(notes, sections, place)))];
+}
+
+const MOD = 'ch6/rebalancing#hash-mod-n';
+
+test.for([
+  ['with its texts', (): string => copyOf('rebalance-mod').text],
+  ['without them', (): string => newScenarioText(draftOf('rebalance-mod'), { see: MOD })],
+] as const)('a copy %s keeps its chapter note only for the same method', { tags: 'slow' }, ([, textOf]) => {
+  expect(sectionsOf(`${textOf().replace(/^seed:.*\n/m, '')}seed: 7\n`)).toEqual([MOD]);
+  expect(sectionsOf(textOf().replace('strategy: mod', 'strategy: ring'))).toEqual([
+    'ch6/rebalancing#consistent-hashing',
+  ]);
+});
+
+test('a chapter note that the user has chosen applies to any method', () => {
+  const own = `faultline: 1\nmodel: rebalancing\nparams: { strategy: ring }\nnotes:\n  - see: ${MOD}\n`;
+  expect(sectionsOf(own)).toEqual([MOD]);
 });
 
 test('a later end, another limit and a default that is written out fold no text', async () => {

@@ -1,13 +1,20 @@
 /** The sentences of a scenario are shown only over a run that meets its expectations. */
 import { expect, test } from 'vitest';
+import { isLinkNote, linkNoteText } from '../../src/base/wording/link-note';
+import { writeMermaid } from '../../src/formats/mermaid/write';
+import { writeSvg } from '../../src/formats/svg/write';
+import { runOf } from '../../src/host/scenario/what-if/kept-what-if';
+import { copyContent } from '../../src/host/scenario/what-if/variant-content';
 import { problemsOf, runLive } from '../../src/host/scenario/run/scenario-run';
 import { MODELS } from '../../src/models/registry';
 import { pinNotes } from '../../src/notes/user/pins';
 import { asChangedRun } from '../../src/scenario/changed-run';
+import { openDraft } from '../../src/scenario/edit/draft';
 import { introductionOfRun } from '../../src/scenario/narration';
 import { parseScenario } from '../../src/scenario/parse/parse';
 import { runUnjudged } from '../../src/scenario/run/run';
 import type { Scenario } from '../../src/scenario/scenario';
+import { sharedCopy } from '../../src/sharing/shared-copy';
 import { titleOf } from '../../src/trace/trace';
 
 const TITLE = 'The retry charges twice';
@@ -73,6 +80,41 @@ also: { notes: [{ at: { kind: lose }, text: My own sentence. }]${ownExpectation}
 `;
   const { scenario } = parseScenario(text, MODELS, { at: 'variant.scenario.yaml', read: () => textWith(false) });
   expect(shownTexts(scenario!)).toEqual(expected);
+});
+
+const VARIANT = `faultline: 1
+extend: base.scenario.yaml
+params: { idempotencyKey: true }
+also: { notes: [{ at: { kind: lose }, text: My own sentence. }] }
+`;
+const FILES = { at: 'keyed.scenario.yaml', read: () => textWith(false) };
+
+test('the pictures of a variant have its title, although an inherited expectation fails', () => {
+  const shared = sharedCopy(runUnjudged(parseScenario(`${VARIANT}title: With a key\n`, MODELS, FILES).scenario!).trace);
+  expect([...writeSvg(shared, {})].join('')).toContain('With a key');
+  expect([...writeMermaid(shared, {})].join('')).toContain('With a key');
+});
+
+test.for([
+  ['title: With a key\nabout: The retry has a key.\n', ['With a key', 'The retry has a key.']],
+  ['', ['keyed', undefined]],
+] as const)('the full copy of a variant shows the same texts: %j', async ([texts, heading]) => {
+  const opened = openDraft(VARIANT + texts, MODELS, FILES);
+  if (!opened.ok) throw new Error(opened.message);
+  const original = { path: FILES.at, link: undefined, base: undefined };
+  const run = await runOf(opened.draft.scenario, { isCancellationRequested: false });
+  const copy = parseScenario(copyContent(opened.draft, '', original, run).text, MODELS).scenario!;
+  expect(shownTexts(copy)).toEqual([...heading, undefined, REMARK, 'My own sentence.']);
+  expect(shownTexts(copy)).toEqual(shownTexts(opened.draft.scenario));
+});
+
+test('the link of a kept variant does not claim that its original has notes', () => {
+  const stored = linkNoteText('[mine](mine.scenario.yaml)');
+  const text = `faultline: 1\nmodel: request-reply\nnotes: [{ text: "${stored}" }]\n`;
+  const scenario = parseScenario(text, MODELS).scenario!;
+  const [note] = pinNotes(scenario, runUnjudged(scenario).trace).notes;
+  expect(note).toMatchObject({ text: 'This run is a variant of [mine](mine.scenario.yaml).', writtenText: stored });
+  expect(isLinkNote(note!)).toBe(true);
 });
 
 test('an expectation over many runs does not refute one run', () => {

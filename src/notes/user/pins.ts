@@ -13,6 +13,7 @@ import { markdownBlocks } from '../markdown/note-blocks';
 import { formatLocationHeading, formatEventRule } from './location-heading';
 import type { NoteLocation, SpanEventId } from './location-heading';
 import { notesOfRun } from '../../scenario/narration';
+import type { ShownNote } from '../../scenario/narration';
 import { findHighlight } from '../../scenario/run/highlight';
 import { isTogetherReference, partName, referenceOf, relationTo, tracesOfReference } from '../../trace/file-parts';
 import { findEventByKey } from '../../trace/span-report/event-keys';
@@ -31,7 +32,7 @@ export interface PinWarning {
 }
 
 /** The content and target of a note, independent of its source file. */
-export type NoteToPin = Omit<ScenarioNote, 'span'> & Pick<NoteLocation, 'atSpan' | 'untilSpan'>;
+export type NoteToPin = Omit<ShownNote, 'span'> & Pick<NoteLocation, 'atSpan' | 'untilSpan'>;
 
 export type ReaderNoteToPin = Pick<ReaderNote, 'place' | 'heading'> &
   Pick<PinnedNote, 'text' | 'author' | 'date' | 'isPrivate'>;
@@ -48,7 +49,7 @@ export function pinNotes(
 
 /** Pins one note. `event` is -1 if the note is on the whole run or a lane, or if its rule matches nothing. */
 export function pinNote(note: NoteToPin, trace: Trace, part?: string): PinnedNote {
-  const { at, until, lane, see, text, author, date } = note;
+  const { at, until, lane, see, text, writtenText, author, date } = note;
   const event = eventOfNote(note, trace, part);
   const last = event < 0 || until === undefined ? -1 : findNoted(trace, until, note.untilSpan, part);
   const shownLane = lane && currentLaneId(trace, lane);
@@ -59,6 +60,7 @@ export function pinNote(note: NoteToPin, trace: Trace, part?: string): PinnedNot
     ...(last > event ? { until: last } : {}),
     ...(shownLane === undefined ? {} : { lane: shownLane }),
     ...(text === undefined || text === '' ? {} : { text }),
+    ...(writtenText === undefined ? {} : { writtenText }),
     ...(blocks === undefined ? {} : { blocks }),
     ...(highlight && { highlight }),
     ...(see === undefined || see === '' ? {} : { see }),

@@ -3,6 +3,7 @@ import { parseScenario } from '../parse/parse';
 import { runScenario } from '../run/run';
 import { templateTitle } from '../changed-run';
 import type { Draft } from '../edit/draft';
+import { COPIED_SECTION_COMMENT } from '../parse/copied-sections';
 import { entryLines, flowText, mergedRoot } from '../parse/standalone';
 import { entryAt, valueAt } from '../parse/yaml-tree';
 import type { Entry, MapTree } from '../parse/yaml-tree';
@@ -26,7 +27,7 @@ const SETUP_KEYS = [
   'linearization',
 ];
 const LINEARIZATION_LINE = 'linearization: true # Checks linearizability, and draws when each operation takes effect.';
-const NOTES_LINE = 'notes: # The chapter note of the original. Delete these two lines to let it follow your run.';
+const NOTES_LINE = `notes: ${COPIED_SECTION_COMMENT} Delete these two lines to let it follow your run.`;
 const MAX_EXPECTATIONS = 3;
 const MAX_INLINE_CHARS = 90;
 

@@ -3,6 +3,7 @@ import type { Model } from '../../kernel/api/model';
 import type { WorldSpec } from '../../kernel/api/spec';
 import { aboutOf } from '../about';
 import * as describe from '../schema/scenario';
+import { withCopiedSections } from './copied-sections';
 import { mergeLayers } from './extend';
 import type { Files } from './extend';
 import { searchedTree } from './found-by';
@@ -103,7 +104,10 @@ export function parseSource(
       : { extended: withVariantTexts(included, { text, root, notes: resolved.notes, otherRunFrom }) }),
   };
   const inheritedControls = inherited.map(({ item }) => item);
-  return { source: { scenario, value, root: ownRoot, inheritedControls }, problems: report.problems() };
+  return {
+    source: { scenario: withCopiedSections(scenario, text), value, root: ownRoot, inheritedControls },
+    problems: report.problems(),
+  };
 }
 
 /** A file name alone does not identify a moved original. The hash that a kept variant stores must confirm it. */

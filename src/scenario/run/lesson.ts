@@ -9,8 +9,8 @@ import type { OutdatedNarration } from '../../trace/lesson-types';
 import type { PanelsData } from '../../trace/panels';
 import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
-import { describesOtherSetup, frameTexts } from '../bundled-texts';
-import { narrationOfOtherSetup, refutedNarration } from '../narration';
+import { divideBySetup } from '../bundled-texts';
+import { narrationOfOtherSetup, refutedNarration, verdictOfSetup } from '../narration';
 import { readChart } from '../panels/chart';
 import { readFrames } from '../panels/frames';
 import { readRuns } from '../panels/runs';
@@ -81,7 +81,8 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
 
   function ownSentence(trace: Trace): Sentence | undefined {
     const placed = placement();
-    return placed && 'event' in placed ? verdictSentence(verdict!, scenario.notes, trace, placed.event) : undefined;
+    if (placed === undefined || 'reason' in placed) return undefined;
+    return verdictSentence(verdictOfSetup(scenario)!, scenario.notes, trace, placed.event);
   }
 
   function hasChecked(invariants: readonly string[]): boolean {
@@ -112,13 +113,17 @@ export function createLesson(scenario: Scenario, world: World, getTrace: () => T
   }
 
   function readPanelsOf(spec: PanelsSpec, trace: Trace): PanelsData | undefined {
-    if (spec.is === 'frames') return readFrames(spec, trace, hasCurrentFrameTexts(trace));
+    if (spec.is === 'frames') return readCurrentFrames(spec, trace);
     return spec.is === 'runs' ? readRuns(spec, world.spec, trace) : readChart(spec, world.spec, trace);
   }
 
-  function hasCurrentFrameTexts(trace: Trace): boolean {
-    const isOutdated = frameTexts(scenario).some((text) => describesOtherSetup(text, world.spec));
-    return !isOutdated && meetsExpectations(expect, world, trace);
+  function readCurrentFrames(spec: Extract<PanelsSpec, { is: 'frames' }>, trace: Trace): PanelsData | undefined {
+    const frames = spec.frames.map((frame) => ({
+      ...frame,
+      text: frame.text && (divideBySetup(frame.text, scenario).current || undefined),
+    }));
+    const isOutdated = spec.frames.some(({ text }) => text) && !frames.some(({ text }) => text);
+    return readFrames({ ...spec, frames }, trace, !isOutdated && meetsExpectations(expect, world, trace));
   }
 
   function onceOver<T>(derive: (trace: Trace) => T | undefined): () => T | undefined {

@@ -12,7 +12,7 @@ import { labelOf } from '../../trace/trace';
 import type { Trace } from '../../trace/trace';
 import { bundledRemedyOf } from '../bundled-remedy';
 import { bundledSentence } from '../bundled-verdict';
-import { hasVerdictOfOtherSetup } from '../narration';
+import { verdictOfSetup } from '../narration';
 import { includedAt } from '../parse/locations';
 import { FAILURE_KINDS } from '../scenario';
 import type { Expectation, Scenario, ScenarioNote } from '../scenario';
@@ -51,7 +51,7 @@ export function placeVerdict(scenario: Scenario, world: World, trace: Trace): Pl
     return { reason: `the run violates "${unexpected}". If the sentence describes this run, add "remedy: false"` };
 
   const placement = findEvent(verdict, world, trace);
-  if ('event' in placement && hasVerdictOfOtherSetup(scenario)) return { reason: OF_OTHER_SETUP };
+  if ('event' in placement && verdictOfSetup(scenario) === undefined) return { reason: OF_OTHER_SETUP };
   if ('event' in placement || verdict.at === undefined || kindOfFlags(verdict) !== 'remedy') return placement;
   return { reason: `${placement.reason}. The sentence will be green, unless you add ${COLOUR_ADVICE}` };
 }

@@ -1,6 +1,6 @@
 /** Collects the notes of the whole workspace, for the search and the My Notes view. */
 import type { Uri } from 'vscode';
-import { isOwnNote } from '../../../base/wording/link-note';
+import { isOwnNote, withShownLink } from '../../../base/wording/link-note';
 import { memoize } from '../../../base/structures/memoize';
 import type { NoteLocation } from '../../../notes/user/location-heading';
 import { inDateOrder, pinOf } from '../../../notes/user/pins';
@@ -79,7 +79,7 @@ async function inlineNotes(
     ...head,
     place: { at: note.at, until: note.until, lane: note.lane },
     where: note.lane === undefined ? '' : `Lane ${note.lane}`,
-    text: note.text ?? '',
+    text: withShownLink(note.text ?? ''),
     author: note.author,
     date: note.date,
     isOwn: isOwnNote(note),

@@ -7,6 +7,7 @@ import { MODELS } from '../../../models/registry';
 import { isSameScenario } from '../../../scenario/edit/change';
 import { openDraft } from '../../../scenario/edit/draft';
 import type { Draft } from '../../../scenario/edit/draft';
+import { baseWithOtherRun } from '../../../scenario/narration';
 import { isBundled } from '../../bundled-files';
 import { loadScenarioFiles } from '../../code/protocol-files';
 import { canExtend, createScenario, scenarioFolderFor } from '../../documents/create-scenario';
@@ -50,7 +51,7 @@ export interface Variant {
 interface Rerun {
   /** Undefined if the steps do not change the run. */
   readonly kept: KeptWhatIf | undefined;
-  /** The run of the variant, if it gets a note. */
+  /** The run of the variant, if it gets a note, or if its texts depend on the results of inherited expectations. */
   readonly run: LiveRun | undefined;
 }
 
@@ -69,7 +70,7 @@ export async function writeVariant(host: Host, variant: Variant): Promise<Uri | 
   const { kept, run } = rerun;
   const contentAt = async (target: Uri): Promise<VariantContent> => {
     const original = await originalOf(variant, target);
-    return kept ? whatIfContent(kept, original) : copyContent(edited, describeSteps(steps), original);
+    return kept ? whatIfContent(kept, original) : copyContent(edited, describeSteps(steps), original, run);
   };
   // The new file is next to the original, unless the user selects another folder.
   const proposed = await contentAt(Uri.joinPath(source, '..', '.scenario.yaml'));
@@ -117,7 +118,8 @@ async function rerunOf(
   const original = changesRun(steps) ? await draftAt(source, steps.at(-1)!.base) : undefined;
   const kept = original && (await keptWhatIf(original, edited, cancellation));
   if (cancellation.isCancellationRequested) return undefined;
-  const run = addNote && (await runOf((kept?.draft ?? edited).scenario, cancellation));
+  const needsRun = addNote !== undefined || (kept === undefined && baseWithOtherRun(edited.scenario) !== undefined);
+  const run = needsRun ? await runOf((kept?.draft ?? edited).scenario, cancellation) : undefined;
   return cancellation.isCancellationRequested ? undefined : { kept, run };
 }
 

@@ -20,7 +20,7 @@ import { createReport } from '../../../scenario/parse/report';
 import type { ScenarioRun } from '../../../scenario/run/run';
 import { bookFigureLine } from '../../../notes/book/figure-line';
 import { introductionOf } from '../../../scenario/about';
-import { narrationOfOtherSetup, withoutOutdatedTexts } from '../../../scenario/narration';
+import { narrationOfOtherSetup, notesToShow } from '../../../scenario/narration';
 import { sameOutcomeOf } from '../../../scenario/same-outcome';
 import type { ParsedScenario, Scenario } from '../../../scenario/scenario';
 import { reachesLimit } from '../../../trace/run-limit';
@@ -117,7 +117,7 @@ export async function runLive(
         judgeJob = undefined;
       }
     } else if (at < expect.length + scenario.notes.length) {
-      shownNotes ??= withoutOutdatedTexts(scenario.notes, outdatedNarration());
+      shownNotes ??= notesToShow(scenario.notes, outdatedNarration());
       notes.push(pinNote(shownNotes[at - expect.length]!, simulation.trace));
     }
     return verdicts.length + notes.length === expect.length + scenario.notes.length;

@@ -9,7 +9,7 @@ import { ruleOf } from '../../../why/outcome/protection';
 import type { LiveRun } from '../../view/feed';
 import { unmetExpectations } from './contradiction';
 
-type ExpectationValue = NonNullable<ScenarioValue['expect']>[number];
+export type ExpectationValue = NonNullable<ScenarioValue['expect']>[number];
 
 /**
  * Returns the expectations that the run meets. A consistency property is checked only if an expectation names it, so

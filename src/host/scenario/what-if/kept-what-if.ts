@@ -12,6 +12,7 @@ import { openDraft } from '../../../scenario/edit/draft';
 import type { Draft } from '../../../scenario/edit/draft';
 import { scenarioText } from '../../../scenario/edit/variant';
 import { withoutStatements } from '../../../scenario/edit/what-if';
+import { linkingNotes } from '../../../scenario/parse/copied-sections';
 import { setupHash } from '../../../scenario/same-outcome';
 import type { Scenario } from '../../../scenario/scenario';
 import type { HighlightValue } from '../../../scenario/schema/highlight';
@@ -76,7 +77,7 @@ export async function keptWhatIf(
   const [rule] = ruleOf({ scenario: original.scenario, trace: originalRun.trace }).properties;
   const remedy = added.find(({ protects }) => protects.includes(rule!)) ?? added[0];
   // A section of the original describes the topic, and so applies to any run without a remedy.
-  const see = remedy?.see ?? original.scenario.notes.find((note) => note.see !== undefined)?.see;
+  const see = remedy?.see ?? linkingNotes(original.scenario)[0]?.see;
   const expectations = withRuleFirst(keptExpectations(draft, run), run, originalRun);
   const isFailure = verdict.verdict === undefined || verdict.verdict.remedy === false;
   const value: ScenarioValue = {

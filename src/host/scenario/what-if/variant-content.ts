@@ -8,8 +8,11 @@ import { selfContained } from '../../../scenario/edit/what-if';
 import type { Draft } from '../../../scenario/edit/draft';
 import { applyToDraft } from '../../../scenario/edit/edit-scenario';
 import { variantText } from '../../../scenario/edit/variant';
+import { linkingNotes } from '../../../scenario/parse/copied-sections';
+import type { LiveRun } from '../../view/feed';
 import { draftWith } from './kept-what-if';
 import type { KeptWhatIf } from './kept-what-if';
+import { withoutRefutedInheritance } from './refuted-inheritance';
 
 export interface Original {
   readonly path: string;
@@ -22,6 +25,7 @@ export interface Original {
 export interface VariantContent {
   readonly name: string;
   readonly text: string;
+  readonly isExtension: boolean;
 }
 
 const HASH_DIGITS = 8;
@@ -48,15 +52,25 @@ export function whatIfContent({ draft, change }: KeptWhatIf, original: Original)
   return contentOf(linked, change, original, ['about', 'verdict']);
 }
 
-/** Returns the file of a run that keeps its statements: a copy, a failing run, or a run with more expectations. */
-export function copyContent(draft: Draft, change: string, original: Original): VariantContent {
+/**
+ * Returns the file of a run that keeps its statements: a copy, a failing run, or a run with more expectations. A variant
+ * of another run needs its `run`.
+ */
+export function copyContent(draft: Draft, change: string, original: Original, run?: LiveRun): VariantContent {
   const copy = selfContained(draft);
+  const content = contentOf(withLinkNote(copy, original), change, original, []);
+  if (run === undefined || content.isExtension) return content;
+  const own = withoutRefutedInheritance(draft, copy, run);
+  return contentOf(withLinkNote(own, original), change, { ...original, base: undefined }, []);
+}
+
+function withLinkNote(copy: Draft, original: Original): Draft {
   const { notes = [] } = copy.value;
-  const see = notes.find((each) => each.see !== undefined)?.see;
+  const see = linkingNotes(copy.scenario)[0]?.see;
   const note = linkNoteOf(original);
   const linked =
     note && applyToDraft(copy, { do: 'insert', path: ['notes'], at: notes.length, value: { see, ...note } });
-  return contentOf(linked?.ok ? linked.draft : copy, change, original, []);
+  return linked?.ok ? linked.draft : copy;
 }
 
 function linkNoteOf({ path, link }: Original): { readonly text: string } | undefined {
@@ -75,7 +89,7 @@ function contentOf(copy: Draft, change: string, { path, base }: Original, ownKey
   // The copy determines the run, also if the text inherits a part of it.
   digest.update(copy.text + (extending ?? ''));
   const name = `${readableName(path, change)}-${digest.hex().slice(0, HASH_DIGITS)}.scenario.yaml`;
-  return { name, text: extending ?? copy.text };
+  return { name, text: extending ?? copy.text, isExtension: extending !== undefined };
 }
 
 /** Example: `reply-lost-timeout-150ms`. */
