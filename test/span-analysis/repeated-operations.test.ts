@@ -84,13 +84,16 @@ describe('an operation in both attempts', () => {
     expect(statusOf([read, query(INSERT)], [read])).toBe('one-write');
   });
 
-  it('is rolled back by a shorter statement that starts in the same millisecond', () => {
+  it('is no single write if the times do not show whether it preceded its ROLLBACK', () => {
     const first = [
       query('BEGIN'),
       { ...query(INSERT), start: 5e6, end: 5.6e6 },
       { ...query('ROLLBACK'), start: 5e6, end: 5.2e6 },
     ];
-    expect(statusOf(first, [query(INSERT)])).toBe('one-write');
+    const second = [query('BEGIN'), query(INSERT), query('COMMIT')];
+    expect(statusOf(first, second, { failed: true })).toBe('retried');
+    // Both handlers have succeeded.
+    expect(statusOf(first, second)).toBe('twice');
   });
 
   it('is sent twice if it is a message, unless another operation is worse', () => {

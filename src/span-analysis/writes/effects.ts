@@ -43,7 +43,7 @@ export function effectsOf(graph: SpanGraph, writes: Writes, coverage: Coverage):
     }
     const repeated: RepeatedOperation[] = [];
     for (const [key, runs] of all) {
-      if (runs.size < 2) continue;
+      if (!isRepeated(runs)) continue;
       const written = [...(certain.get(key)?.values() ?? [])].find(({ size }) => size > 1);
       const shown = written ?? runs;
       const verdict = written === undefined ? uncertainVerdict(runs) : 'written-twice';
@@ -53,6 +53,15 @@ export function effectsOf(graph: SpanGraph, writes: Writes, coverage: Coverage):
     const severity = ({ verdict }: RepeatedOperation): number => VERDICTS[verdict].severity;
     repeated.sort((a, b) => severity(b) - severity(a) || start[a.spans[0]!]! - start[b.spans[0]!]!);
     return isUncertain ? withoutCertainty(repeated) : repeated;
+  }
+
+  /**
+   * A rollback usually follows the last write of its transaction at once. So an undecided write suggests a repetition
+   * only if another execution runs that statement without a recorded commit. It still prevents an all-clear.
+   */
+  function isRepeated(runs: Runs): boolean {
+    const decided = [...runs.values()].filter((span) => !writes.isUndecided(span));
+    return decided.length > 1 || (runs.size > 1 && decided.some((span) => !writes.hasCommit(span)));
   }
 
   /** The verdicts no longer tell the operations apart, so a statement precedes the calls and the publishes. */
@@ -73,11 +82,13 @@ export function effectsOf(graph: SpanGraph, writes: Writes, coverage: Coverage):
   }
 
   function singleWrite(executions: readonly number[]): SingleWrite | undefined {
-    const [only, other] = recordedOperations(executions);
+    const all = [...recordedOperations(executions)];
+    const [only, other] = all.length === 1 ? all : all.filter(([, spans]) => !spans.every(writes.isUndecided));
     if (only === undefined || other !== undefined) return undefined;
     const [writer, made] = only;
     if (made.some((span) => writes.repetitionOf(span) === 'unreadable')) return undefined;
     const write = made.find((span) => writes.repetitionOf(span) !== 'conditional') ?? made[0]!;
+    if (all.length > 1) return { write: writes.describe([write]), isComplete: false, hasUndecided: true };
     // Only the execution that wrote may have work without spans.
     const isRecorded = executions.every((execution) => execution === writer || coverage.isComplete(execution));
     return { write: writes.describe([write]), isComplete: isRecorded && !coverage.hasOrphansBeside(executions) };

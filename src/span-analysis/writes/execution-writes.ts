@@ -17,6 +17,7 @@ import { REPETITIONS } from '../statements/statement';
 import type { Repetition, Statement } from '../statements/statement';
 import { independentParts, isEnclosingCommit, queriesOf } from './statement-order';
 import { writesOfTransactions } from './concurrent-transactions';
+import { withPlacesMerged } from './tied-statements';
 import type { KeptWrite, Query } from './transactions';
 import { isPossibleWrite, withPossibleWrites } from './unnamed-executions';
 
@@ -34,6 +35,7 @@ export interface Operation {
   readonly isCommitted?: boolean;
   /** True if a span or an event records the commit of its transaction. */
   readonly hasCommit?: boolean | undefined;
+  readonly isUndecided?: KeptWrite['isUndecided'] | undefined;
   /** True for an UPDATE of a table that its execution has read. It may store a value that it computed from that row. */
   readonly followsRead?: boolean;
 }
@@ -85,7 +87,7 @@ export function createOperationFinder(
         doubtfulFrom,
       );
       const kept = independentParts(graph, withPossibleWrites(graph, queries), failedCalls).flatMap((part) =>
-        writesOfTransactions(part, () => assumedCommit(execution)),
+        withPlacesMerged(writesOfTransactions(part, () => assumedCommit(execution))),
       );
       const updatesAfterRead = kept.length === 0 ? undefined : updatesAfterReads(graph, queries);
       const possible = kept
@@ -153,7 +155,7 @@ function statementOperation(graph: SpanGraph, write: KeptWrite, execution: numbe
   const rank = statement.kind === 'write' ? RANK.statement : RANK.keyValue;
   // Many drivers record no transactions, so a failed execution may have rolled the statement back.
   const isCommitted = doubt === undefined && (transaction === 'committed' || !hasFailedItself(graph, execution));
-  return { span, rank, repetition, doubt, isCommitted, hasCommit: write.hasCommit };
+  return { span, rank, repetition, doubt, isCommitted, hasCommit: write.hasCommit, isUndecided: write.isUndecided };
 }
 
 /** The status that a server span gets because its caller timed out is no failure of the execution. */

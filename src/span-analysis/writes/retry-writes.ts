@@ -40,8 +40,10 @@ export function* retryWritesOf(
     const operations = effects().repeatedOperations(all);
     const single = effects().singleWrite(all);
     const isComplete = isRecorded && single?.isComplete === true;
-    found.set(chain, { operations, single: single && { write: single.write, isComplete } });
-    if (isComplete || (isRecorded && isNeutral(operations))) harmless.add(chain);
+    found.set(chain, { operations, single: single && { ...single, isComplete } });
+    const mayAdd = (span: number): boolean => writes.isUndecided(span) && writes.repetitionOf(span) !== 'conditional';
+    const isDecided = !all.some((execution) => writes.operations(execution).some(mayAdd));
+    if (isComplete || (isRecorded && isDecided && isNeutral(operations))) harmless.add(chain);
   }
   if (harmless.size > 0) markRecovered(graph, retries, harmless);
   return found;

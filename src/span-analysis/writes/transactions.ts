@@ -10,8 +10,10 @@ export interface Query {
   readonly statement: Statement;
   /** `refused` includes a request that was not sent. An `unknown-error` may come from the database or from the driver. */
   readonly response: 'ok' | 'refused' | 'none' | 'unknown-error';
-  /** True if the times do not show whether the statement ran inside its transaction, or just outside it. */
-  readonly mayBeOutside?: true;
+  /** Set if the times allow several places for the statement. It is listed at each, with this same object. */
+  readonly tie?: { readonly places: number } | undefined;
+  /** True for a COMMIT and a ROLLBACK whose order the times do not show. */
+  readonly isInterchangeable?: boolean;
 }
 
 export interface TimedQuery extends Query {
@@ -19,14 +21,14 @@ export interface TimedQuery extends Query {
 }
 
 /** A statement that may have written, and that no span shows to be undone. */
-export interface KeptWrite {
-  readonly span: number;
-  readonly statement: Statement;
+export interface KeptWrite extends Pick<Query, 'span' | 'statement' | 'tie'> {
   readonly doubt: Doubt | undefined;
   /** How its transaction ended. It is `none` outside a recorded one, and `aborted` if a rollback is only likely. */
   readonly transaction: 'none' | 'committed' | 'aborted';
   /** True if the commit is recorded, and not assumed. */
   readonly hasCommit?: boolean;
+  /** True if a recorded ROLLBACK may have undone the write, and the times do not show whether it did. */
+  readonly isUndecided?: boolean;
 }
 
 const DOUBTS = { none: 'no-response', 'unknown-error': 'unknown-error' } as const;
@@ -45,30 +47,34 @@ export function keptWrites(queries: readonly Query[], assumedCommit: () => Query
     doubt?: Doubt,
     hasCommit = false,
   ): void => {
-    for (const { span, statement, response } of part)
+    for (const { span, statement, response, tie } of part)
       if (statement.repetition !== undefined && response !== 'refused')
-        kept.push({ span, statement, transaction, hasCommit, doubt: response === 'ok' ? doubt : DOUBTS[response] });
+        kept.push({
+          span,
+          statement,
+          tie,
+          transaction,
+          hasCommit,
+          doubt: response === 'ok' ? doubt : DOUBTS[response],
+        });
   };
-  const endTransaction = (response: Query['response'], isRecorded = true): void => {
+  const endTransaction = (response: Query['response'] | 'undecided', isRecorded = true): void => {
     const inside = pending.splice(beforeBegin ?? 0);
     keep(pending, 'none');
     // PostgreSQL turns a COMMIT after an error into a rollback, whereas MySQL commits the other statements.
     const hasFailure = inside.some((query) => query.response !== 'ok');
-    if (response === 'none') keep(inside, 'committed', 'no-commit-response');
+    if (response === 'undecided') keep(inside, 'none', 'unknown-transaction');
+    else if (response === 'none') keep(inside, 'committed', 'no-commit-response');
     else if (response === 'unknown-error') keep(inside, 'committed', response);
     else if (response === 'ok') keep(inside, 'committed', hasFailure ? 'failed-statement' : undefined, isRecorded);
-    else {
-      const aborted = new Set(isRecorded ? afterSecondConnection(inside) : inside);
-      for (const query of inside)
-        if (query.mayBeOutside) keep([query], 'none', 'unknown-transaction');
-        else if (aborted.has(query)) keep([query], 'aborted');
-    }
+    else keep(isRecorded ? afterSecondConnection(inside) : inside, 'aborted');
     [pending, beforeBegin] = [[], undefined];
     savepoints.clear();
   };
   for (const query of queries) {
     const { statement, response } = query;
-    if (statement.kind === 'commit') endTransaction(response);
+    if (query.isInterchangeable === true) endTransaction('undecided');
+    else if (statement.kind === 'commit') endTransaction(response);
     else if (statement.kind === 'rollback') endTransaction('refused');
     else if (statement.kind === 'begin') beforeBegin ??= pending.length;
     else if (statement.kind === 'key-value') keep([query], 'none');

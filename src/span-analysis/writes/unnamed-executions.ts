@@ -21,7 +21,7 @@ export function withPossibleWrites(graph: SpanGraph, queries: readonly TimedQuer
   return queries.flatMap((query) => {
     const { span } = query;
     if (omitsWrites && isUnnamed(span)) graph.limits.add('preparedWrites');
-    if (isUnnamed(span)) return [query, ...prepared.map((write) => ({ ...query, ...write }))];
+    if (isUnnamed(span)) return [query, ...prepared.map((write) => ({ ...query, ...write, tie: undefined }))];
     if (facts[span]!.part === 'prepare' && !hasFlag(graph, span, SPAN_FLAG.failed)) {
       const writes = statementsOf({ text: texts[name[span]!]!, system: facts[span]!.db?.system })
         .filter(({ kind }) => kind === 'write')

@@ -42,6 +42,8 @@ export interface Writes {
   isCommitted(write: number): boolean;
   /** Returns whether the trace records the commit of a write. */
   hasCommit(write: number): boolean;
+  /** Returns whether a write has the start of a ROLLBACK or its BEGIN, and may be on either side of it. */
+  isUndecided(write: number): boolean;
   /** Returns whether a span wrote to a database, only read from one, or neither. */
   databaseUse(span: number): 'write' | 'read' | undefined;
   /** Returns whether a server or consumer span succeeded, including the work that continued after a disconnect. */
@@ -101,6 +103,7 @@ export function* writesOf(graph: SpanGraph, messages: readonly QueueMessage[]): 
   }
   const rankOf = (write: number): number => operationOf.get(write)!.rank;
   const doubtOf = (write: number): Doubt | undefined => operationOf.get(write)?.doubt;
+  const isUndecided = (write: number): boolean => operationOf.get(write)!.isUndecided === true;
   const describe = (spans: readonly number[]): Write => {
     const first = spans[0]!;
     const peer = rankOf(first) <= RANK.request && !isQuery(graph, first) ? calleeOf(graph, first) : undefined;
@@ -129,6 +132,7 @@ export function* writesOf(graph: SpanGraph, messages: readonly QueueMessage[]): 
     isRedundant: (call) => isRedundant[call] === 1,
     isCommitted: (write) => operationOf.get(write)!.isCommitted === true,
     hasCommit: (write) => operationOf.get(write)!.hasCommit === true,
+    isUndecided,
     databaseUse(span) {
       const statements = below.get(span)?.filter((each) => isQuery(graph, each)) ?? [];
       if (statements.some((each) => rankOf(each) > RANK.possible)) return 'write';
@@ -149,6 +153,7 @@ export function* writesOf(graph: SpanGraph, messages: readonly QueueMessage[]): 
         (span) =>
           new Map(
             inside(span)
+              .filter((write) => !isUndecided(write))
               .toReversed()
               .map((write) => [name[write]!, write]),
           ),

@@ -464,6 +464,8 @@ export interface SingleWrite {
   readonly write: Write;
   /** False if an execution may have repeated the write in spans that the trace lacks. */
   readonly isComplete: boolean;
+  /** True if another execution sent a write, and the times do not show whether its ROLLBACK undid that write. */
+  readonly hasUndecided?: boolean;
 }
 
 /** The server spans of one request whose work succeeded up to `us` after their caller had given up. */

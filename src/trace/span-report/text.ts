@@ -478,8 +478,10 @@ function repeatedOperationText(operation: RepeatedOperation, all: readonly Named
   return `${writeName(operation, all)} ${runs}${VERDICT_TEXT[verdict](verdictWords(operation), times)}${reason}.`;
 }
 
-function singleWriteText({ write, isComplete }: SingleWrite): string {
+function singleWriteText({ write, isComplete, hasUndecided }: SingleWrite): string {
   const { doubt } = write;
+  if (hasUndecided === true)
+    return `An attempt sent ${writeName(write)}. The recorded times do not show whether the writes of the other attempts were rolled back.`;
   if (!isComplete)
     return `An attempt sent ${writeName(write)}. The spans do not show all the work of the other attempts.`;
   const unknown = doubt === undefined ? '' : ` Its outcome is unknown, because ${DOUBT_TEXT[doubt]}.`;

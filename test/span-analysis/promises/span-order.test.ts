@@ -61,7 +61,7 @@ describe('the writes of a failed request', () => {
 
   it.each<[string, string, RegExp | undefined]>([
     ['a commit in one millisecond', 'BEGIN 5 0.3, a 5 0.2, COMMIT 5 0.1', COMMITTED],
-    ['a rollback in one millisecond', 'BEGIN 5 0.3, a 5 0.2, ROLLBACK 5 0.1', undefined],
+    ['a rollback in one millisecond', 'BEGIN 5 0.3, a 5 0.2, ROLLBACK 5 0.1', UNKNOWN],
     [
       'a commit, and the next transaction',
       'BEGIN 1 0.2, a 2 0.5, COMMIT 5 0.4, BEGIN 5 0.1, b 7 1, ROLLBACK 9 1',
@@ -70,6 +70,12 @@ describe('the writes of a failed request', () => {
     ['a write that may precede its BEGIN', 'a 5 0.2, BEGIN 5 0.3, b 7 1, ROLLBACK 9 1', UNKNOWN],
     ['a write that may precede its BEGIN, and a commit', 'a 5 0.2, BEGIN 5 0.3, COMMIT 9 1', COMMITTED],
     ['a write that is too slow to precede its BEGIN', 'BEGIN 5 0.3, a 5 1.2, ROLLBACK 9 1', undefined],
+    ['a write that may follow its ROLLBACK', 'BEGIN 1 0.3, b 2 1, ROLLBACK 5 0.3, a 5 0.2', UNKNOWN],
+    ['a write before a slow ROLLBACK', 'BEGIN 1 0.3, a 5 0.2, ROLLBACK 5 1.3', undefined],
+    ['a ROLLBACK that leaves no time after it', 'BEGIN 1 0.3, b 3 2.6, a 5 0.1, ROLLBACK 5 0.5', undefined],
+    ['a write that may lie between two transactions', 'BEGIN 1 0.3, a 5 0.2, ROLLBACK 5 0.3, BEGIN 5 0.8', UNKNOWN],
+    ['a write in either of two transactions', 'BEGIN 1 0.3, COMMIT 5 0.2, BEGIN 5 0.2, a 5 0.2, ROLLBACK 9 1', UNKNOWN],
+    ['a COMMIT and a ROLLBACK in either order', 'BEGIN 1 1, a 3 1, COMMIT 5 0.3, BEGIN 5 0.1, ROLLBACK 5 0.2', UNKNOWN],
     ['a write before a slow BEGIN', 'audit 5 0.2, BEGIN 5 1.3, b 7 1, ROLLBACK 9 1', REMAINS],
     ['a slow write after a rollback', 'BEGIN 1 0.2, a 2 0.5, ROLLBACK 5 0.2, audit 5 3', REMAINS],
     ['a fast write after a failed transaction', 'BEGIN 1 0.2, a! 2 0.5, ROLLBACK 5 0.4, audit 5 0.2', REMAINS],
