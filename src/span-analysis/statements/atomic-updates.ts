@@ -6,8 +6,10 @@ import { statementsOf } from './statements';
 
 /** Returns whether a call writes, and each of its writes is a compare-and-set or computes its values in the database. */
 export function isAtomicUpdate(call: Span): boolean {
-  const { query, system } = factsOf(call).db ?? {};
+  const { query, system, operation } = factsOf(call).db ?? {};
   if (query === undefined) return false;
-  const writes = statementsOf({ text: generalQuery(query, system), system }).filter(({ repetition }) => repetition);
+  const writes = statementsOf({ text: generalQuery(query, system), system, operation }).filter(
+    ({ repetition }) => repetition,
+  );
   return writes.length > 0 && writes.every(({ isAtomic }) => isAtomic === true);
 }

@@ -1,6 +1,7 @@
 /** Classifies the commands of key-value and document stores by name, because their arguments are usually omitted. */
 import { isKeyValueSystem } from '../../spans/key-value-commands';
 import { anyOf } from '../../spans/patterns';
+import { isAtomicDocumentUpdate } from './document-updates';
 import { HARMLESS, UNKNOWN } from './statement';
 import type { Statement } from './statement';
 
@@ -29,6 +30,7 @@ const DOCUMENT_COMMANDS: Commands = [
   [/^(?:(?:delete|replace|upsert)\w*|PutItem)$/i, { kind: 'write', repetition: 'conditional' }],
   [/^(?:insert|update|find(?:One)?And)\w*$/i, { kind: 'write', repetition: 'may-add' }],
 ];
+const UPDATE_COMMAND = /update|replace|modify/i;
 const ASSIGNS = /\$set(?:OnInsert)?\b/;
 const ACCUMULATES = /\$(?:inc|mul|push|pop)\b/;
 /** An increment whose filter is only an ID. Any other filter may no longer match the second time. */
@@ -39,9 +41,11 @@ export function commandOf(text: string, operation: string, system: string): Stat
   const firstWord = /\w+/.exec(text)?.[0] ?? '';
   if (DOCUMENT_SYSTEM.test(system) || text.startsWith('{')) {
     const command = lookUp(DOCUMENT_COMMANDS, operation || firstWord) ?? UNKNOWN;
-    if (command.kind === 'write' && INCREMENT_BY_ID.test(text)) return { kind: 'write', repetition: 'adds' };
-    const onlyAssigns = command.kind === 'write' && ASSIGNS.test(text) && !ACCUMULATES.test(text);
-    return onlyAssigns ? { kind: 'write', repetition: 'conditional' } : command;
+    if (command.kind !== 'write') return command;
+    const write = documentWrite(text, command);
+    return UPDATE_COMMAND.test(operation || firstWord) && isAtomicDocumentUpdate(text)
+      ? { ...write, isAtomic: true }
+      : write;
   }
   if (system === '') return /^h?m?get$/i.test(firstWord) ? HARMLESS : lookUp(KEY_VALUE_WRITES, firstWord);
   if (!isKeyValueSystem(system)) return undefined;
@@ -50,6 +54,11 @@ export function commandOf(text: string, operation: string, system: string): Stat
   if (PIPELINE.test(text) && text !== firstWord) return UNKNOWN;
   const isRead = KEY_VALUE_READ.test(firstWord) || (KEY_VALUE_READ.test(operation) && !PIPELINE.test(operation));
   return isRead ? HARMLESS : UNKNOWN;
+}
+
+function documentWrite(text: string, command: Statement): Statement {
+  if (INCREMENT_BY_ID.test(text)) return { kind: 'write', repetition: 'adds' };
+  return ASSIGNS.test(text) && !ACCUMULATES.test(text) ? { kind: 'write', repetition: 'conditional' } : command;
 }
 
 function lookUp(commands: Commands, name: string): Statement | undefined {

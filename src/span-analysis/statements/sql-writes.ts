@@ -1,4 +1,6 @@
 /** Decides what a repeated INSERT or UPDATE does. The text is normalized, balanced, unquoted and in lower case. */
+import { isAtomic } from './atomic-rule';
+import type { FieldChange } from './atomic-rule';
 import { outlineOf, splitAt } from './sql-outline';
 import type { Repetition, Statement } from './statement';
 
@@ -11,16 +13,9 @@ const ASSIGNMENT = /^(?:\w+\.)*([^ =+-]+|\([^)]*\)) ?([-+]?)= ?(.+)$/;
 /** The row that an upsert proposes, which is a given value. */
 const PROPOSED_VALUE = /\b(?:excluded|new)\.\w+|\bvalues ?\(\w+\)/g;
 const KEEPS_OR_REPLACES = /^(?:coalesce|greatest|least) ?\([^-+*|]*\)$/;
-/** An ORM sets such a column in each update, so it holds no value that the request has read. */
-const MODIFICATION_TIME = /^(?:last_?)?(?:updated?|modified|changed)_?(?:at|on|time|date)?$/;
-/** The database or a trigger may advance such a column, so a statement can test it without assigning it. */
-const VERSION_COLUMN = /^(?:(?:row|lock)_?)?version$|^(?:xmin|etag)$/;
 const COMPARED_COLUMN = /([\p{L}_][\p{L}\d_]*) ?(?:[=<>]|!=|(?<= )(?:is|in|not in)\b)/gu;
 
-interface Assignment {
-  readonly column: string;
-  /** True if the new value is computed from the current value of the column. */
-  readonly readsItself?: boolean;
+interface Assignment extends FieldChange {
   readonly repetition: Repetition;
 }
 
@@ -30,7 +25,7 @@ export function insertOf(text: string, table: string | undefined): Statement {
   const update = clauses?.replace(PROPOSED_VALUE, '?');
   const statement = { kind: 'write', repetition: insertRepetition(insert, update), insertsInto: table } as const;
   // The conflict target selects the row, so any condition of an upsert is a guard.
-  return update !== undefined && isAtomic(update, 0) ? { ...statement, isAtomic: true } : statement;
+  return update !== undefined && isAtomicSet(update, 0) ? { ...statement, isAtomic: true } : statement;
 }
 
 function insertRepetition(insert: string, update: string | undefined): Repetition {
@@ -52,19 +47,14 @@ export function updateOf(text: string, table: string | undefined): Statement {
     repetition: setRepetition(clauses),
     assigns: assignments.map(({ column }) => `${table}.${column}`),
     tests: wordsOf(condition).map((word) => `${table}.${word}`),
-    ...(isAtomic(clauses, 1) && { isAtomic: true }),
+    ...(isAtomicSet(clauses, 1) && { isAtomic: true }),
   };
 }
 
-/** `keyCount` is the least number of columns in the condition that only select the row. An ORM may assign those too. */
-function isAtomic(clauses: string, keyCount: number): boolean {
+function isAtomicSet(clauses: string, keyCount: number): boolean {
   const { assignments, condition } = partsOf(clauses);
   const compared = new Set(Array.from(condition.matchAll(COMPARED_COLUMN), ([, column]) => column!));
-  const isGuard = (name: string): boolean =>
-    VERSION_COLUMN.test(name) || (name !== 'id' && assignments.some(({ column }) => column === name));
-  if (compared.size > keyCount && [...compared].some(isGuard)) return true;
-  const values = assignments.filter(({ column }) => !MODIFICATION_TIME.test(column));
-  return values.length > 0 && values.every(({ readsItself }) => readsItself === true);
+  return isAtomic(assignments, compared, keyCount);
 }
 
 /** `clauses` is the text after SET. */
