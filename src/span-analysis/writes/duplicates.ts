@@ -107,6 +107,7 @@ export function* duplicatesOf(
       const operations = effects().repeatedOperations(
         writers,
         writers.some((span) => isUncertain[span] === 1),
+        executions,
       );
       const [worst] = operations;
       if (worst !== undefined) {

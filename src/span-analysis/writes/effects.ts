@@ -13,9 +13,14 @@ import { isQuery } from './operations';
 export interface Effects {
   /**
    * Returns the operations that may write and occur in at least two executions, most severe first. With `isUncertain`,
-   * the executions may work for different messages or subscribers, so no verdict is certain.
+   * the executions may work for different messages or subscribers, so no verdict is certain. `attempts` also has the
+   * executions whose writes were all undone.
    */
-  repeatedOperations(executions: readonly number[], isUncertain?: boolean): RepeatedOperation[];
+  repeatedOperations(
+    executions: readonly number[],
+    isUncertain?: boolean,
+    attempts?: readonly number[],
+  ): RepeatedOperation[];
   /** Returns the most significant write if only one execution wrote, and all operations are recognized. */
   singleWrite(executions: readonly number[]): SingleWrite | undefined;
 }
@@ -28,7 +33,11 @@ export function effectsOf(graph: SpanGraph, writes: Writes, coverage: Coverage):
   const isServed = (write: number): boolean => writes.isRequest(write) && server[write]! >= 0;
   return { repeatedOperations, singleWrite };
 
-  function repeatedOperations(executions: readonly number[], isUncertain = false): RepeatedOperation[] {
+  function repeatedOperations(
+    executions: readonly number[],
+    isUncertain = false,
+    attempts = executions,
+  ): RepeatedOperation[] {
     const all = new Map<string, Map<number, number>>();
     /** For each operation, its committed inserts or increments by their recorded literals. */
     const certain = new Map<string, Map<string, Map<number, number>>>();
@@ -41,6 +50,7 @@ export function effectsOf(graph: SpanGraph, writes: Writes, coverage: Coverage):
         mapAt(mapAt(certain, key), bareQuery(facts[span]!.db?.query ?? '')).set(execution, span);
       }
     }
+    const undoneRuns = firstUndoneRuns(attempts);
     const repeated: RepeatedOperation[] = [];
     for (const [key, runs] of all) {
       if (!isRepeated(runs)) continue;
@@ -48,11 +58,22 @@ export function effectsOf(graph: SpanGraph, writes: Writes, coverage: Coverage):
       const shown = written ?? runs;
       const verdict = written === undefined ? uncertainVerdict(runs) : 'written-twice';
       const write = writes.describe([...shown.values()]);
-      repeated.push({ ...write, executions: [...runs.keys()], runs: [...runs.values()], verdict });
+      const undone = [...(undoneRuns.get(key) ?? [])]
+        .filter(([execution, span]) => !runs.has(execution) || start[span]! < start[runs.get(execution)!]!)
+        .map(([, span]) => span);
+      repeated.push({ ...write, executions: [...runs.keys()], runs: [...runs.values()], undone, verdict });
     }
     const severity = ({ verdict }: RepeatedOperation): number => VERDICTS[verdict].severity;
     repeated.sort((a, b) => severity(b) - severity(a) || start[a.spans[0]!]! - start[b.spans[0]!]!);
     return isUncertain ? withoutCertainty(repeated) : repeated;
+  }
+
+  function firstUndoneRuns(executions: readonly number[]): Map<string, Runs> {
+    const all = new Map<string, Map<number, number>>();
+    for (const execution of executions)
+      for (const span of writes.undone(execution).toSorted((a, b) => start[b]! - start[a]!))
+        mapAt(all, identityOf(span)).set(execution, span);
+    return all;
   }
 
   /**

@@ -34,6 +34,8 @@ export interface Writes {
   inside(span: number): readonly number[];
   /** Like `inside`, followed by the operations that only may have written, such as a stored procedure. */
   operations(span: number): readonly number[];
+  /** Returns the writes below a span that were rolled back or refused. */
+  undone(span: number): readonly number[];
   /** Returns whether a span has a statement of this kind. */
   hasStatement(span: number, kind: Statement['kind']): boolean;
   /** Returns whether other spans describe a call better. */
@@ -85,6 +87,7 @@ export function* writesOf(graph: SpanGraph, messages: readonly QueueMessage[]): 
   const operationsAmong = createOperationFinder(graph, statementsAt, requeuesAmong(graph, messages));
   const operationOf = new Map<number, Operation>();
   const below = new Map<number, number[]>();
+  const undone = new Map<number, number[]>();
   const readers = new Set<number>();
   const stored: number[] = [];
   const forCallers = (execution: number, visit: (caller: number) => void): void => {
@@ -100,6 +103,9 @@ export function* writesOf(graph: SpanGraph, messages: readonly QueueMessage[]): 
       forCallers(execution, (caller) => addTo(below, caller, operation.span));
       if (operation.rank > RANK.request) stored.push(operation.span);
     }
+    for (const span of calls)
+      if (!operationOf.has(span) && isQuery(graph, span) && statementsAt(span).some(({ repetition }) => repetition))
+        forCallers(execution, (caller) => addTo(undone, caller, span));
   }
   const rankOf = (write: number): number => operationOf.get(write)!.rank;
   const doubtOf = (write: number): Doubt | undefined => operationOf.get(write)?.doubt;
@@ -128,6 +134,7 @@ export function* writesOf(graph: SpanGraph, messages: readonly QueueMessage[]): 
     missingHandlerOf: (orphan) => missingHandlers.get(orphan),
     inside,
     operations,
+    undone: (span) => undone.get(span) ?? [],
     hasStatement,
     isRedundant: (call) => isRedundant[call] === 1,
     isCommitted: (write) => operationOf.get(write)!.isCommitted === true,

@@ -5,7 +5,7 @@ import { truncatedLine } from '../../base/wording/text';
 import { timesText } from '../queues/repeat-text';
 import type { Explanation, Finding, RetryFinding } from '../span-report/explanation';
 import { presentationOf } from '../span-report/finding-kinds';
-import { runsInOrder } from '../span-report/finding-spans';
+import { lastKeptRun, runsInOrder } from '../span-report/finding-spans';
 import { isInFocus } from '../span-report/focus';
 import { verdictWords } from '../span-report/text';
 import { barText } from './bar-text';
@@ -55,7 +55,7 @@ function repeatedWriteMark({ spans }: Explanation, { operations: [operation] = [
   if (operation === undefined) return undefined;
   const numbered = runsInOrder(spans, operation);
   return {
-    marked: { span: numbered.at(-1)!, at: 'start' },
+    marked: { span: lastKeptRun(spans, operation), at: 'start' },
     label: `${truncatedLine(operation.label ?? operation.name, MAX_WRITE_CHARS)}: ${verdictWords(operation)}`,
     spans: numbered,
     numbered,

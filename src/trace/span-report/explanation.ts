@@ -163,6 +163,8 @@ export interface TraceProblem extends Named {
   readonly originId?: string | undefined;
   /** The keys of the problems that the trace's further findings would have. */
   readonly furtherKeys?: readonly string[];
+  /** A further problem of the trace: a write or a request that may have taken effect twice. */
+  readonly duplicate?: TraceProblem;
   /** Set if the problem lies in batches of several requests, so that a list counts it once. */
   readonly shared?: SharedOccurrence | undefined;
   /** For a slow request: the usual time of its route. */
@@ -456,6 +458,8 @@ export interface RepeatedOperation extends Write {
   readonly executions: readonly number[];
   /** The span in each execution, including those that may not have been committed. */
   readonly runs: readonly number[];
+  /** The further runs that were rolled back or refused. */
+  readonly undone: readonly number[];
   readonly verdict: Verdict;
 }
 

@@ -45,7 +45,12 @@ export function numberedAttempts({ spans, nested, delivery, queued }: RetryFindi
   return [...own, ...nested.flatMap(({ chains }) => chains.flatMap(attempts))];
 }
 
-/** The finding has the order of the attempts, but the first attempt may write last. */
-export function runsInOrder({ start }: SpanTable, { runs }: RepeatedOperation): number[] {
-  return runs.toSorted((a, b) => start[a]! - start[b]!);
+/** Includes the undone runs. The finding has the order of the attempts, but the first attempt may write last. */
+export function runsInOrder({ start }: SpanTable, { runs, undone }: RepeatedOperation): number[] {
+  return [...runs, ...undone].sort((a, b) => start[a]! - start[b]!);
+}
+
+/** Returns the run that has the verdict: the last one that was not undone. */
+export function lastKeptRun(spans: SpanTable, operation: RepeatedOperation): number {
+  return runsInOrder(spans, { ...operation, undone: [] }).at(-1)!;
 }

@@ -470,12 +470,15 @@ function withOperations(phrase: FindingPhrase, operations: readonly RepeatedOper
 }
 
 function repeatedOperationText(operation: RepeatedOperation, all: readonly Named[]): string {
-  const { verdict, executions, spans, doubt } = operation;
+  const { verdict, executions, spans, doubt, undone } = operation;
   const times = timesText(executions.length);
   const runs = executions.length > spans.length ? `ran ${times}, and ` : '';
   const hasReason = verdict === 'maybe-written-twice' && doubt !== undefined && doubt !== 'no-transactions';
   const reason = hasReason ? `: ${DOUBT_TEXT[doubt]}` : '';
-  return `${writeName(operation, all)} ${runs}${VERDICT_TEXT[verdict](verdictWords(operation), times)}${reason}.`;
+  const further = undone.length === 1 ? 'Another run' : `Another ${grouped(undone.length)} runs`;
+  const omitted =
+    undone.length === 0 ? '' : ` ${further} failed or ${undone.length === 1 ? 'was' : 'were'} rolled back.`;
+  return `${writeName(operation, all)} ${runs}${VERDICT_TEXT[verdict](verdictWords(operation), times)}${reason}.${omitted}`;
 }
 
 function singleWriteText({ write, isComplete, hasUndecided }: SingleWrite): string {

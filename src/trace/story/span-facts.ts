@@ -1,7 +1,7 @@
 /** Indexes the findings by span, for the steps of a span trace. */
 import type { Cancellation, Explanation, FailureFinding, Finding, LateFinding } from '../span-report/explanation';
 import type { RecordedFinding, RepeatedOperation } from '../span-report/explanation';
-import { numberedAttempts, runsInOrder } from '../span-report/finding-spans';
+import { lastKeptRun, numberedAttempts, runsInOrder } from '../span-report/finding-spans';
 
 interface Ordinal {
   /** 1-based. */
@@ -19,7 +19,8 @@ export interface SpanFacts {
   attempt?: Ordinal & { readonly isProven: boolean };
   /** Set for the root: the failure that propagated to it. */
   origin?: FailureFinding;
-  run?: Ordinal & { readonly operation: RepeatedOperation };
+  /** Only the run with the verdict has the operation. */
+  run?: Ordinal & { readonly operation?: RepeatedOperation };
   /** Set for a server span whose work outlasted its call. */
   late?: LateFinding['ends'][number] & { readonly hasOtherSuccess: boolean };
 }
@@ -65,7 +66,9 @@ function indexFindings({ findings, spans, root, focus }: Explanation): ReadonlyM
     }
     for (const operation of finding.operations ?? []) {
       const runs = runsInOrder(spans, operation);
-      runs.forEach((span, k) => (of(span).run = { number: k + 1, count: runs.length, operation }));
+      runs.forEach((span, k) => (of(span).run = { number: k + 1, count: runs.length }));
+      const last = of(lastKeptRun(spans, operation));
+      last.run = { ...last.run!, operation };
     }
   }
 }

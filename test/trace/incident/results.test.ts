@@ -139,3 +139,19 @@ it('draws and numbers each run of a write, also one whose handler failed afterwa
   expect([label, ordinals]).toEqual(['INSERT charges: written at least twice', [1, 2, 3]]);
   expect(sentence).toContain('INSERT charges ran 3 times, and was written at least twice.');
 });
+
+it.each([0, 2])('numbers the run of a write that attempt %i rolled back', (undone) => {
+  const spans: SpanSketch[] = [ROOT];
+  for (const n of [0, 1, 2]) {
+    const [start, http] = [1000 * n + 10, { 'http.method': 'POST', 'http.url': 'http://bank/charges' }];
+    const served = { failed: n < 2, attributes: { ...http, 'http.status_code': n < 2 ? 503 : 200 } };
+    const client = spans.push(call('POST', start, start + 500, { peer: undefined, ...served })) - 1;
+    const ms = [start + 5, start + 490] as const;
+    const parent = spans.push({ on: 'bank', kind: 'server', name: 'POST /charges', parent: client, ms, ...served }) - 1;
+    const statements = ['BEGIN', 'INSERT INTO charges VALUES (1)', n === undone ? 'ROLLBACK' : 'COMMIT'];
+    spans.push(...statements.map((text, k) => query(text, start + 10 + 50 * k, { on: 'bank', parent })));
+  }
+  const { label, sentence, ordinals } = pictureOf(spans);
+  expect([label, ordinals]).toEqual(['INSERT charges: written twice', [1, 2, 3]]);
+  expect(sentence).toContain('INSERT charges was written twice. Another run failed or was rolled back.');
+});
