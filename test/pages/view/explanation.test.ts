@@ -31,7 +31,7 @@ test('opens at the first finding, and selects spans from the findings, the time 
 
   await page.getByRole('button', { name: /^storefront called/ }).click();
   // The diagram of a retry marks its last attempt.
-  await expect.poll(span).toMatch(/storefront → payments POST\s+48 ms, from 475 ms/);
+  await expect.poll(span).toMatch(/storefront → payments POST \/charge\s+48 ms, from 475 ms/);
   await view.tab('Findings');
   expect(await page.locator('.finding.selected').innerText()).toContain('The operation was aborted due to timeout');
   await page

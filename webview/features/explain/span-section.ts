@@ -42,7 +42,7 @@ export function createSpanSection(
     const key = `${trace} ${span}`;
     limits.resetFor(key);
     const section = html`<section class="span" tabindex="0" aria-label="Selected span" aria-busy=${String(detail === undefined)}>
-      <h2 class="span-name"><strong>${partiesText(spans, span)}</strong> <bdi>${shortName(detail?.name || nameOf(spans, span))}</bdi></h2>
+      <h2 class="span-name"><strong>${partiesText(spans, span)}</strong> <bdi>${shortName(nameOf(spans, span))}</bdi></h2>
       <p class="quiet">${timingText(spans, span)}${relations(spans, span)}${startText(detail)}</p>
       ${outcome(spans, selected)} ${otherRequests} ${detail === undefined ? nothing : recordedData(detail)}
       ${innerSpans(spans, span, inner)}
@@ -111,10 +111,10 @@ export function createSpanSection(
   }
 }
 
-function processDetails(trace: string, { id, process }: SpanDetail): TemplateResult {
+function processDetails(trace: string, { id, name, process }: SpanDetail): TemplateResult {
   return html`<details class="process">
     <summary>${icon('chevron-right')}Process and IDs</summary>
-    ${fieldList(process)}${fieldList({ 'trace ID': trace, 'span ID': id })}
+    ${fieldList(process)}${fieldList({ 'trace ID': trace, 'span ID': id, 'recorded name': name })}
   </details>`;
 }
 
