@@ -3,6 +3,7 @@ import { addTo } from '../base/structures/collections';
 import type { ProblemGroup } from '../span-analysis/lists/problem-groups';
 import { isStoreCall } from '../span-analysis/overlaps/store';
 import { rootOf } from '../spans/trace-groups';
+import type { Occurrence } from './history';
 import { keptTracesOf } from './kept-traces';
 import { isHealthCheck } from './routes';
 import { shareOf } from './trace-buffer';
@@ -84,16 +85,16 @@ function createMemory(
   { history, evidence }: TraceIndex,
   groups: readonly ProblemGroup[],
 ): (entry: IndexedTrace) => void {
-  const groupKeys = new Map<string, string>();
+  const occurrences = new Map<string, Occurrence[]>();
   const passed = new Map<string, ProblemGroup[]>();
   for (const group of groups) {
-    for (const { trace } of group.traces) groupKeys.set(trace, group.problem.key);
+    for (const summary of group.traces) addTo(occurrences, summary.trace, { key: group.problem.key, summary });
     for (const { summary } of group.passes) addTo(passed, summary.trace, group);
   }
   const noteSuccesses = evidence.beforeDrop(groups);
   return (entry) => {
     const { trace } = entry.summary;
-    history.add(entry, groupKeys.get(trace), passed.get(trace) ?? []);
+    history.add(entry, occurrences.get(trace) ?? [], passed.get(trace) ?? []);
     noteSuccesses(entry);
   };
 }

@@ -9,11 +9,17 @@ import type { DroppedSuccess, EarlierRequests } from '../span-analysis/lists/slo
 import type { ListedTrace } from '../span-analysis/trace-list';
 import type { TraceSummary } from '../trace/span-report/explanation';
 
+/** A trace as the group with this key has it. */
+export interface Occurrence {
+  readonly key: string;
+  readonly summary: TraceSummary;
+}
+
 export interface History extends EarlierRequests {
   /** By the key of the problem or the client error. */
   readonly problems: ReadonlyMap<string, DroppedTraces>;
-  /** `groupKey` is the key of the group that has this trace, and `passed` has the groups whose `okSince` counts it. */
-  add(trace: ListedTrace, groupKey: string | undefined, passed: readonly ProblemGroup[]): void;
+  /** `passed` has the groups whose `okSince` counts it. */
+  add(trace: ListedTrace, listed: readonly Occurrence[], passed: readonly ProblemGroup[]): void;
 }
 
 const MAX_PROBLEMS = 500;
@@ -47,10 +53,10 @@ export function createHistory(): History {
     problems,
     successes,
     firstStarts,
-    add(trace, groupKey, passed) {
+    add(trace, listed, passed) {
       const { summary } = trace;
-      const key = groupKey ?? summary.clientError?.key;
-      if (key !== undefined) update(key, ({ occurrences }) => ({ occurrences: withTrace(occurrences, summary) }));
+      for (const each of summary.clientError === undefined ? listed : [{ key: summary.clientError.key, summary }])
+        update(each.key, ({ occurrences }) => ({ occurrences: withTrace(occurrences, each.summary) }));
       for (const { problem, last } of passed) {
         const isCurrent = (pass: Tally): boolean => newestFirst(pass.summary, last) < 0;
         update(problem.key, ({ passes }) => ({ passes: withTrace(passes.filter(isCurrent), summary) }));

@@ -19,7 +19,10 @@ export function traceListOf(trace: Trace): TraceList {
   const problems = groupByProblem(summaries)
     .slice(0, MAX_PROBLEMS)
     .map(listedProblem)
-    .map((listed) => ({ label: problemLabel(listed), execution: summaries.indexOf(listed.worst) + 1 }));
+    .map((listed) => ({
+      label: problemLabel(listed),
+      execution: summaries.findIndex(({ trace }) => trace === listed.worst.trace) + 1,
+    }));
   const list = { total: summaries.length, problems };
   lists.set(trace, list);
   return list;

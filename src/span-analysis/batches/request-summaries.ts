@@ -121,7 +121,8 @@ function deliveryPattern(batches: readonly Consumer[], traces: readonly Records[
 function batchResultOf(summary: TraceSummary, own: TraceSummary): BatchResult | undefined {
   const { status, late, problem, hasRecordedError, isInFailedBatch, us } = summary;
   if (us !== own.us || summary.analysisError !== undefined) return undefined;
-  if (problem !== undefined && problem.shared?.isOwn !== false) return undefined;
+  if ([problem, problem?.duplicate].some((each) => each !== undefined && each.shared?.isOwn !== false))
+    return undefined;
   return {
     status,
     late,

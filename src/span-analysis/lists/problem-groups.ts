@@ -79,7 +79,7 @@ export function groupByProblem(
     byKey.set(groupKeyOf(entry[0]), []);
     addTo(droppedByKey, groupKeyOf(entry[0]), entry);
   }
-  for (const summary of summaries)
+  for (const summary of summaries.flatMap(byProblem))
     if (summary[field] !== undefined) addTo(byKey, groupKeyOf(summary[field].key), summary);
   if (byKey.size === 0) return [];
   const earlierOccurrences = [...droppedByKey.values()].flat().flatMap(([, { occurrences }]) => occurrences);
@@ -110,6 +110,12 @@ export function groupByProblem(
     return { problem, ...others, keys, routes, worst, last, ...counts, okBetween, ...members };
   };
   return Array.from(byKey, groupOf).sort((a, b) => worstFirst(a.worst, b.worst));
+}
+
+/** Returns a summary for each problem of a trace. Each has that problem as its own. */
+function byProblem(summary: TraceSummary): TraceSummary[] {
+  const problem = summary.problem?.duplicate;
+  return problem === undefined ? [summary] : [summary, { ...summary, problem }];
 }
 
 /** Returns a function whose result is equal for the keys of one group. */

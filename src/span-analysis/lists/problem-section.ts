@@ -18,16 +18,17 @@ const MAX_FIELD_CHARS = 100;
 /** Returns no lines if no trace has a problem or a client error. */
 export function problemSectionLines(summaries: readonly TraceSummary[]): string[] {
   const clientErrors = groupByProblem(summaries, { field: 'clientError' });
-  return [...problemLines(groupByProblem(summaries), summaries.length), ...clientErrorLines(clientErrors)];
+  return [...problemLines(summaries), ...clientErrorLines(clientErrors)];
 }
 
-function problemLines(problems: readonly ProblemGroup[], traceCount: number): string[] {
+function problemLines(summaries: readonly TraceSummary[]): string[] {
+  const problems = groupByProblem(summaries);
   if (problems.length === 0) return [];
   const omitted = problems.length - MAX_REPORTED;
-  const affectedCount = problems.reduce((sum, group) => sum + group.affectedCount, 0);
+  const affectedCount = summaries.filter(({ problem }) => problem !== undefined).length;
   return [
     '',
-    `Problems in ${grouped(affectedCount)} of ${grouped(traceCount)} traces`,
+    `Problems in ${grouped(affectedCount)} of ${grouped(summaries.length)} traces`,
     ...problems.slice(0, MAX_REPORTED).flatMap(linesOfProblem),
     ...(omitted > 0 ? [`  ${grouped(omitted)} more; --json lists all`] : []),
   ];

@@ -51,7 +51,28 @@ export function withProblem(explanation: Explanation, reader: SpanReader): Expla
   if (loopsLast.length > MAX_FURTHER_FINDINGS) furtherKeys.push(ANY_PROBLEM);
   const problem = first === undefined ? problemOfStatus(explanation) : problemOf(first, explanation, cached);
   const shared = first && reader.sharedOccurrenceOf?.(first);
-  return { ...explanation, summary: { ...summary, problem: { ...problem, furtherKeys, ...(shared && { shared }) } } };
+  const duplicate = first && furtherDuplicate(first, faults, explanation, { ...reader, ...cached });
+  const whole = { ...problem, furtherKeys, ...(shared && { shared }), ...(duplicate && { duplicate }) };
+  return { ...explanation, summary: { ...summary, problem: whole } };
+}
+
+/** Other findings usually follow from the first one. A double write needs a fix of its own, so it is listed too. */
+function furtherDuplicate(
+  first: Finding,
+  faults: readonly Finding[],
+  explanation: Explanation,
+  reader: SpanReader,
+): TraceProblem | undefined {
+  const isDuplicate = (finding: Finding): boolean =>
+    finding.kind === 'duplicate' ||
+    (finding.kind === 'late' && finding.twice) ||
+    (verdictOf(finding) ?? 'ran-twice') !== 'ran-twice';
+  const finding = faults.find(isDuplicate);
+  if (finding === undefined || isDuplicate(first)) return undefined;
+  const shared = reader.sharedOccurrenceOf?.(finding);
+  // The error of a failed retry would put it into the group of that error.
+  const withoutError = finding.kind === 'retry' ? { ...finding, ok: true } : finding;
+  return { ...problemOf(withoutError, explanation, reader), ...(shared && { shared }) };
 }
 
 /**

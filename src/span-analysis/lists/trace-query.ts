@@ -78,10 +78,10 @@ function problemTest(
     traces.map(({ summary }) => summary),
     dropped,
   );
-  return ({ problem, clientError }) => {
-    const own = problem ?? clientError;
-    return own !== undefined && groupKeyOf(own.key) === groupKeyOf(key);
-  };
+  return ({ problem, clientError }) =>
+    [problem ?? clientError, problem?.duplicate].some(
+      (own) => own !== undefined && groupKeyOf(own.key) === groupKeyOf(key),
+    );
 }
 
 /** `worstFirst` ranks N+1 calls and pool waits among the healthy traces. */
