@@ -311,3 +311,29 @@ it('lists the error that fails a batch, although its redelivery may repeat the w
   ]);
   expect([traces[0]!.summary.trace, groups[0]!.worst.trace]).toEqual(['r2', 'r2']);
 });
+
+it('lists the error and the code line of a failed batch, and also the write that it is certain to repeat', () => {
+  const { spans } = recording([{ orders: upTo(3), bad: [1] }, { orders: upTo(3) }], 'link');
+  const code = { 'code.file.path': '/app/mail.js', 'code.line.number': 7 };
+  const failingAfterWrite = spans.flatMap((each): Span[] => {
+    if (each.id === 'w1') return [{ ...each, attributes: { ...each.attributes, ...code } }];
+    if (each.id !== 'q1') return [each];
+    const [start, end] = [each.start! / 1e6, each.end! / 1e6];
+    const statement = (text: string, from: number, to: number): Span =>
+      span(`w1/${text}`, from, to, {
+        trace: each.trace,
+        service: 'mailer',
+        kind: 'client',
+        attributes: { ...INSERT, 'db.query.text': text },
+      });
+    return [
+      statement('BEGIN', start, start + 0.1),
+      statement(INSERT['db.query.text'], start + 0.2, end),
+      statement('COMMIT', end + 0.1, end + 0.2),
+    ];
+  });
+  const summaries = listed({ spans: failingAfterWrite, logs: [] }).map(({ summary }) => summary);
+  const report = problemSectionLines(summaries).join('\n');
+  expect(report).toMatch(/1 × failure in mailer.*“no address”\n +at \/app\/mail\.js:7/);
+  expect(report).toMatch(/× written twice in mailer/);
+});

@@ -77,12 +77,12 @@ function furtherDuplicate(
 
 /**
  * A failed batch repeats the writes for all its messages, but only the request that caused the failure has the error.
- * So that error is its problem, unless a write is certain to be repeated.
+ * So that error is its first problem, and the repeated write is its further one.
  */
 function withBatchFailureFirst(faults: readonly Finding[], { sharedOccurrenceOf }: SpanReader): readonly Finding[] {
   const [first] = faults;
   const verdict = first && errorOfFinding(first) === undefined ? verdictOf(first) : undefined;
-  if (verdict === undefined || verdict === 'written-twice' || sharedOccurrenceOf?.(first!) === undefined) return faults;
+  if (verdict === undefined || sharedOccurrenceOf?.(first!) === undefined) return faults;
   const cause = faults.find(
     (finding) => finding.kind === 'failure' && finding.isRecovered !== true && sharedOccurrenceOf(finding)?.isOwn,
   );

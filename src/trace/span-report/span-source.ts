@@ -19,7 +19,13 @@ export function stacksOf({ attributes, logs }: SpanDetail): string[] {
 
 /** Returns the frames of the error that a finding quotes, or else those of its first span. */
 export function findingFrames(explained: Spans, finding: Finding): RecordedFrames {
-  return spanFrames(explained, finding.spans[0]!, selectedError(finding));
+  const [first, next] = finding.spans as readonly [number, number?];
+  const { parent, service } = explained.explanation.spans;
+  const own = spanFrames(explained, first, selectedError(finding));
+  // A batch and the handler of one of its messages can fail with the same error. The handler has thrown it.
+  const isOneError = finding.kind === 'failure' && finding.callers === undefined && finding.spanErrors === undefined;
+  const isInner = isOneError && next !== undefined && parent[next] === first && service[next] === service[first];
+  return isInner ? { ...own, frames: [...spanFrames(explained, next).frames, ...own.frames] } : own;
 }
 
 /** Returns the text by which a finding selects one of the errors that its span has recorded. */
