@@ -35,7 +35,7 @@ const MAX_OUTLINE = 5_000;
 export function align(lines: Lines, passage: Passage, outline: readonly number[]): Alignment | undefined {
   if (outline.length > MAX_OUTLINE) return undefined;
   const items = withGaps(outline, lines.count);
-  const keys = new Int32Array(items).map((line) => (line === RUN ? RUN : lines.shortKeys[line]!));
+  const keys = Uint32Array.from(items, (line) => (line === RUN ? 0 : lines.shortKeys[line]!));
   const [tight, loose] = [scorerOf(passage, keys, INSERTION), scorerOf(passage, keys, 0)];
   const candidates: Candidate[] = [];
   items.forEach((line, k) => {
@@ -54,7 +54,7 @@ export function fullScoreOf({ before, after }: Passage): number {
 
 function scorerOf(
   { before, after }: Passage,
-  keys: Int32Array,
+  keys: Uint32Array,
   insertion: number,
 ): { around(index: number): number; readonly ifDeleted: number } {
   const upTo = scoresOfPrefixes(before, keys, insertion);
@@ -78,7 +78,7 @@ function withGaps(outline: readonly number[], count: number): number[] {
 }
 
 /** At index `n`, the best score of the stored lines against any lines that end with the first `n` of `keys`. */
-function scoresOfPrefixes(stored: readonly number[], keys: Int32Array, insertion: number): Int32Array {
+function scoresOfPrefixes(stored: readonly number[], keys: Uint32Array, insertion: number): Int32Array {
   const scores = new Int32Array(keys.length + 1);
   for (const wanted of stored) {
     let diagonal = 0;

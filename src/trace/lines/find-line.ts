@@ -1,17 +1,19 @@
 /** Finds an identified line in a later version of its file. No line is better than a wrong one. */
 import { MATCH, align, fullScoreOf } from './alignment';
 import type { Alignment, Candidate } from './alignment';
+import { collidingKeys, nonEmptySubsets, repeatsAny, withoutShortKeys } from './collisions';
 import { isInExchange } from './exchange';
+import { DIGITS } from './line-id';
 import type { LineId, LoggedTimes } from './line-id';
 import type { LineTable } from './line-table';
 import {
+  hasTwin,
   hashOfOutline,
   hashOfShapes,
   indicesOf,
   outlineOf,
   shortLinesOf,
   undecodedLinesOf,
-  withoutCollisions,
 } from './short-lines';
 import type { Lines } from './short-lines';
 
@@ -20,9 +22,12 @@ export interface FoundLine {
   readonly isReworded: boolean;
 }
 
+/** Each subset of the colliding keys needs another search of the file. With more keys, the line needs a unique text. */
+const MAX_COLLIDING_KEYS = 6;
+
 /** Returns undefined if no line fits, or if several do. */
 export function findLine(table: LineTable, id: LineId, isLog: boolean): FoundLine | undefined {
-  const lines = shortLinesOf(table);
+  const lines = shortLinesOf(table, id.digits);
   const found = id.times === undefined ? byContent(lines, id, isLog) : byTime(lines, id, id.times);
   const line = found ?? beforeConversion(table, id);
   return line === undefined ? undefined : { line, isReworded: lines.keys[line] !== id.key };
@@ -57,11 +62,20 @@ function byContent(lines: Lines, id: LineId, mayRotate: boolean): number | undef
   const certain = byExchange(lines, id) ?? byOutline(lines, id, outline);
   if (certain !== undefined) return certain;
   const line = byShortKeys(lines, id, outline, mayRotate);
-  // Different lines can have one short key. The result must also hold without the evidence of such lines.
-  const distinct = line === undefined ? undefined : withoutCollisions(lines, id);
-  return distinct === undefined || byShortKeys(distinct, id, outlineOf(distinct, id), mayRotate) === line
-    ? line
-    : undefined;
+  return line !== undefined && isUnambiguous(lines, id, line, mayRotate) ? line : undefined;
+}
+
+/** If different lines have the short hash of a neighbour, the result must not depend on which of them it was. */
+function isUnambiguous(lines: Lines, id: LineId, line: number, mayRotate: boolean): boolean {
+  const colliding = id.digits === DIGITS.long ? [] : collidingKeys(lines, id);
+  const holdsWithout = (keys: readonly number[]): boolean => {
+    const distinct = withoutShortKeys(lines, keys);
+    return byShortKeys(distinct, id, outlineOf(distinct, id), mayRotate) === line;
+  };
+  if (colliding.length <= MAX_COLLIDING_KEYS && !repeatsAny(lines, id, colliding))
+    return nonEmptySubsets(colliding).every(holdsWithout);
+  const hasUniqueText = id.twinBar === 0 && lines.keys[line] === id.key && !hasTwin(lines, id.key);
+  return hasUniqueText && holdsWithout(colliding);
 }
 
 function byShortKeys(lines: Lines, id: LineId, outline: readonly number[], mayRotate: boolean): number | undefined {
@@ -190,7 +204,7 @@ function hasMoved(lines: Lines, id: LineId, twin: number): boolean {
 function isOnlyMove({ count, table }: Lines, id: LineId, twin: number): boolean {
   if (count !== id.count) return false;
   const shapes = [...table.shapes].toSpliced(twin, 1).toSpliced(id.position, 0, table.shapes[twin]!);
-  return hashOfShapes(Int32Array.from(shapes)) === id.allShapes;
+  return hashOfShapes(Int32Array.from(shapes), id.digits) === id.allShapes;
 }
 
 function isNewText({ shortKeys }: Lines, line: number, { before, after }: LineId): boolean {

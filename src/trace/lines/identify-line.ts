@@ -2,7 +2,8 @@
 import { MATCH, align, fullScoreOf } from './alignment';
 import type { Candidate } from './alignment';
 import { exchangeAround } from './exchange';
-import type { LineId, LoggedTimes, Passage } from './line-id';
+import { DIGITS } from './line-id';
+import type { Digits, LineId, LoggedTimes, Passage } from './line-id';
 import type { LineTable } from './line-table';
 import { hasTwin, hashOfOutline, indicesOf, outlineOf, shortLinesOf } from './short-lines';
 import type { Lines } from './short-lines';
@@ -11,8 +12,12 @@ import type { Lines } from './short-lines';
 const MAX_NEIGHBOURS = 12;
 const MAX_UNIQUE_NEIGHBOURS = 3;
 
-export function identifyLine(table: LineTable, position: number): Omit<LineId, 'offset'> & { readonly prefix: number } {
-  const lines = shortLinesOf(table);
+export function identifyLine(
+  table: LineTable,
+  position: number,
+  digits: Digits = DIGITS.long,
+): Omit<LineId, 'offset'> & { readonly prefix: number } {
+  const lines = shortLinesOf(table, digits);
   const { count, allShapes } = lines;
   const passage = {
     key: lines.keys[position]!,
@@ -31,6 +36,7 @@ export function identifyLine(table: LineTable, position: number): Omit<LineId, '
     );
   return {
     ...passage,
+    digits,
     position,
     count,
     allShapes,

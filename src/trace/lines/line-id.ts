@@ -12,6 +12,8 @@ export interface Passage {
 }
 
 export interface LineId extends Passage {
+  /** The number of digits in the hashes of the neighbours, the shapes and the first time. */
+  readonly digits: Digits;
   readonly position: number;
   /** The number of lines, and the hashes of all their keys and shapes. */
   readonly count: number;
@@ -48,43 +50,56 @@ export interface LoggedTimes {
   readonly lastLine: number;
 }
 
-/** The number of digits of a hash that must select one of many lines, and of one that is only further evidence. */
+/**
+ * The number of digits of a hash. A new identity has only long hashes, because a file of 250 different lines has an even
+ * chance of two equal short ones. A stored identity can have short hashes.
+ */
 export const DIGITS = { long: 6, short: 3 } as const;
+export type Digits = (typeof DIGITS)[keyof typeof DIGITS];
 
 const { long, short } = DIGITS;
 /**
  * The numbers, the hashes of the line and the file, the neighbours before and after it, and the times. Version 1 adds
  * the prefix and the exchange. The final digit is the version. It also keeps a link from ending with a dot.
  */
-const FORM =
-  /^((?:[\da-z]{1,6}\.){6})([\da-z]{24})\.((?:[\da-z]{3})*)\.((?:[\da-z]{3})*)\.([\da-z]{15})?(?:0|-([\da-z]{6})([\da-z]{8})?1)$/;
+function formOf(digits: Digits): RegExp {
+  const word = (length: number): string => `[\\da-z]{${length}}`;
+  const neighbours = `((?:${word(digits)})*)`;
+  const end = `(${word(2 * long + digits)})?(?:0|-(${word(long)})(${word(2 + long)})?1)`;
+  const fields = [`(${word(3 * long + 2 * digits)})`, neighbours, neighbours, end];
+  return new RegExp(`^((?:[\\da-z]{1,6}\\.){6})${fields.join('\\.')}$`);
+}
+
+const FORMS = { [long]: formOf(long), [short]: formOf(short) };
 
 export function formatLineId(id: LineId & { readonly prefix: number }): string {
-  const { times, exchange } = id;
-  const logged = times === undefined ? '' : joined([times.own, times.lastLine], long) + joined([times.first], short);
+  const { times, exchange, digits } = id;
+  const logged = times === undefined ? '' : joined([times.own, times.lastLine], long) + joined([times.first], digits);
   const around =
     exchange === undefined ? '' : joined([exchange.before, exchange.after], 1) + joined([exchange.hash], long);
   const numbers = [id.position, id.count, id.outlinePosition, id.twinBar, id.rewordingBar, id.offset];
   return [
     ...numbers.map((number) => number.toString(36)),
-    joined([id.key, id.allKeys, id.outline], long) + joined([id.shape, id.allShapes], short),
-    joined(id.before, short),
-    joined(id.after, short),
+    joined([id.key, id.allKeys, id.outline], long) + joined([id.shape, id.allShapes], digits),
+    joined(id.before, digits),
+    joined(id.after, digits),
     `${logged}-${joined([id.prefix], long)}${around}1`,
   ].join('.');
 }
 
 /** Returns undefined for a damaged identity. */
 export function parseLineId(text: string): LineId | undefined {
-  const [, numbers, hashes = '', before = '', after = '', times, prefix, exchange] = FORM.exec(text) ?? [];
+  const digits = FORMS[long].test(text) ? long : short;
+  const [, numbers, hashes = '', before = '', after = '', times, prefix, exchange] = FORMS[digits].exec(text) ?? [];
   if (numbers === undefined) return undefined;
   const [position = 0, count = 0, outlinePosition = 0, twinBar = 0, rewordingBar = 0, offset = 0] = numbers
     .split('.')
     .map((word) => Number.parseInt(word, 36));
   const [key = 0, allKeys = 0, outline = 0] = split(hashes, long);
-  const [shape = 0, allShapes = 0] = split(hashes.slice(3 * long), short);
+  const [shape = 0, allShapes = 0] = split(hashes.slice(3 * long), digits);
   const [own = 0, lastLine = 0, first = 0] = split(times ?? '', long);
   return {
+    digits,
     position,
     count,
     outlinePosition,
@@ -96,8 +111,8 @@ export function parseLineId(text: string): LineId | undefined {
     outline,
     shape,
     allShapes,
-    before: split(before, short),
-    after: split(after, short),
+    before: split(before, digits),
+    after: split(after, digits),
     times: times === undefined ? undefined : { own, lastLine, first },
     prefix: prefix === undefined ? undefined : Number.parseInt(prefix, 36),
     exchange: exchange === undefined ? undefined : parseExchange(exchange),

@@ -1,14 +1,14 @@
 /** A line table with the shortened hashes that an identity stores. */
-import { extended, shortened, valueCount } from './hashes';
+import { extended, shortened } from './hashes';
 import { DIGITS } from './line-id';
-import type { Passage } from './line-id';
+import type { Digits, Passage } from './line-id';
 import type { LineTable } from './line-table';
 
 export interface Lines {
   readonly table: LineTable;
   readonly count: number;
   readonly keys: Uint32Array;
-  /** The form in which a passage stores its neighbours. */
+  /** The form in which a passage stores its neighbours. With long hashes, these equal the `keys`. */
   readonly shortKeys: Uint32Array;
   readonly shapes: Uint32Array;
   readonly allShapes: number;
@@ -22,21 +22,22 @@ export interface Lines {
 }
 
 const { long, short } = DIGITS;
-const prepared = new WeakMap<LineTable, Lines>();
+const prepared = { [long]: new WeakMap<LineTable, Lines>(), [short]: new WeakMap<LineTable, Lines>() };
 const undecoded = new WeakMap<LineTable, Lines>();
+const LOW_BITS = 0xffff;
 
-export function shortLinesOf(table: LineTable): Lines {
-  if (!prepared.has(table)) prepared.set(table, prepare(table));
-  return prepared.get(table)!;
+export function shortLinesOf(table: LineTable, digits: Digits): Lines {
+  if (!prepared[digits].has(table)) prepared[digits].set(table, prepare(table, digits));
+  return prepared[digits].get(table)!;
 }
 
 /** Returns the lines as they were read before the file was converted from a code page to UTF-8. */
 export function undecodedLinesOf(table: LineTable): Lines {
-  if (!undecoded.has(table)) undecoded.set(table, prepare({ ...table, keys: table.undecodedKeys }));
+  if (!undecoded.has(table)) undecoded.set(table, prepare({ ...table, keys: table.undecodedKeys }, long));
   return undecoded.get(table)!;
 }
 
-function prepare(table: LineTable): Lines {
+function prepare(table: LineTable, digits: Digits): Lines {
   const { keys, shapes, times } = table;
   const count = keys.length;
   const column = (hashAt: (line: number) => number): Uint32Array => new Uint32Array(count).map((_, k) => hashAt(k));
@@ -47,18 +48,18 @@ function prepare(table: LineTable): Lines {
     table,
     count,
     keys: column((line) => shortened(keys[line]!, long)),
-    shortKeys: column((line) => shortened(keys[line]!, short)),
-    shapes: column((line) => shortened(shapes[line]!, short)),
-    allShapes: hashOfShapes(shapes),
+    shortKeys: column((line) => shortened(keys[line]!, digits)),
+    shapes: column((line) => shortened(shapes[line]!, digits)),
+    allShapes: hashOfShapes(shapes, digits),
     times: column((line) => times[line]! && shortened(times[line]!, long)),
-    firstTime: shortened(times[0] ?? 0, short),
+    firstTime: shortened(times[0] ?? 0, digits),
     timedKeys: column((line) => shortened(extended(keys[line]!, times[line]!), long)),
     prefixes,
   };
 }
 
-export function hashOfShapes(shapes: Int32Array): number {
-  return shortened(shapes.reduce(extended, 0), short);
+export function hashOfShapes(shapes: Int32Array, digits: Digits): number {
+  return shortened(shapes.reduce(extended, 0), digits);
 }
 
 /** Returns the indices of a value in a column. */
@@ -74,22 +75,16 @@ export function hasTwin({ keys }: Lines, key: number): boolean {
 
 /** Returns the lines that equal a line of the passage. */
 export function outlineOf({ shortKeys, keys }: Lines, { key, before, after }: Passage): number[] {
-  const isNeighbour = new Uint8Array(valueCount(short));
-  for (const neighbour of [...before, ...after]) isNeighbour[neighbour] = 1;
+  const neighbours = new Set([...before, ...after]);
+  // A table of the low bits saves the lookup in the set for almost every line of a large log.
+  const mayBeNeighbour = new Uint8Array(LOW_BITS + 1);
+  for (const neighbour of neighbours) mayBeNeighbour[neighbour & LOW_BITS] = 1;
   const outline: number[] = [];
-  for (let line = 0; line < keys.length; line++)
-    if (keys[line] === key || isNeighbour[shortKeys[line]!]) outline.push(line);
+  for (let line = 0; line < keys.length; line++) {
+    const shortKey = shortKeys[line]!;
+    if (keys[line] === key || (mayBeNeighbour[shortKey & LOW_BITS] && neighbours.has(shortKey))) outline.push(line);
+  }
   return outline;
-}
-
-/** Removes each short key of a passage that different lines have. Returns undefined if there is no such key. */
-export function withoutCollisions(lines: Lines, { before, after }: Passage): Lines | undefined {
-  const { keys, shortKeys } = lines;
-  const colliding = [...before, ...after].filter((neighbour) =>
-    indicesOf(shortKeys, neighbour).some((line, _, [first]) => keys[line] !== keys[first!]),
-  );
-  if (colliding.length === 0) return undefined;
-  return { ...lines, shortKeys: shortKeys.map((key) => (colliding.includes(key) ? 0 : key)) };
 }
 
 export function hashOfOutline({ keys }: Lines, outline: readonly number[], omitted: number): number {

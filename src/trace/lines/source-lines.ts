@@ -55,8 +55,10 @@ export function findLineEvents(trace: Trace, id: string): LineEvents | undefined
 
 /** Whether the file has its earlier shapes, and the line's text at its position. That suggests the line, but proves nothing. */
 export function fitsItsPosition(trace: Trace, text: string): boolean {
-  const [id, { allShapes, keys }] = [parseLineId(text), shortLinesOf(indexOf(trace).table)];
-  return id?.allShapes === allShapes && keys[id.position] === id.key;
+  const id = parseLineId(text);
+  if (id === undefined) return false;
+  const { allShapes, keys } = shortLinesOf(indexOf(trace).table, id.digits);
+  return id.allShapes === allShapes && keys[id.position] === id.key;
 }
 
 function indexOf(trace: Trace): Index {

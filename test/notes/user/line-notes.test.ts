@@ -165,8 +165,13 @@ describe('in a story', () => {
       'At the first send of heartbeat from s1 to s2 with branches line-3.4.3.0.2.0.t0f4s5xa9l92hzrzhekalfx6.oygl7los7..0';
     const after = story([...EARLIER, ...ROUND]);
     const withPrefix = stored.replace(/0$/, '-xa9l921');
-    expect(headingAt(story(ROUND), 5)).toBe(withPrefix);
-    for (const each of [stored, withPrefix]) expect(pinned(each, after).event).toBe(sendsOf(after).at(-1));
+    const withLongHashes = stored.replace(
+      /line-.*/,
+      'line-3.4.3.0.2.0.t0f4s5xa9l92hzrzheir11jk4ijben.t5gvsz3uphcweioa9j..-xa9l921',
+    );
+    expect(headingAt(story(ROUND), 5)).toBe(withLongHashes);
+    for (const each of [stored, withPrefix, withLongHashes])
+      expect(pinned(each, after).event).toBe(sendsOf(after).at(-1));
     expect(pinned(stored.slice(0, -2), after)).toMatchObject({ event: -1, isDetached: true });
   });
 
