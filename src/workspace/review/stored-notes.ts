@@ -14,13 +14,14 @@ import type { ReaderNote } from '../../notes/user/notes-file';
 import { mayName } from '../../notes/user/notes-owner';
 import { BUNDLED_PREFIX } from '../../notes/user/notes-title';
 import { splitPart } from '../../notes/user/part-heading';
+import { tracesOfReference } from '../../trace/file-parts';
 import type { Workspace } from '../environment';
 import { indexRuns } from '../runs/run-index';
 
 export interface StoredNotes {
   /** The scenarios that have public notes, and that may be published. */
   readonly scenarios: readonly string[];
-  /** `reference` selects one trace or diagram of a recording. */
+  /** `reference` selects one trace, several requests or one diagram of a recording. */
   notesOn(run: string, reference?: unknown): readonly Remark[];
   /** Returns the notes on all runs that have the same original. */
   notesOnFamily(run: string): readonly Remark[];
@@ -47,12 +48,12 @@ export function storedNotesOf(workspace: Workspace, gallery: Gallery): StoredNot
     withoutCopies(filesOf(run).map(({ notesFile, notes }) => ({ address: notesFile, notes })))
       .flatMap(({ notes }) => notes)
       .filter(({ text }) => remarkBody(text) !== '')
-      .map((note) => ({ part: splitPart(note.heading).part, remark: remarkOf(note) })),
+      .map((note) => ({ note, remark: remarkOf(note) })),
   );
   return {
     scenarios: [...new Set(annotations.flatMap(({ runs }) => runs.slice(0, 1)))].filter(isKnownScenario).sort(),
     notesOn: (run, reference) =>
-      visibleNotesOn(run).flatMap(({ part, remark }) => ((part ?? reference) === reference ? remark : [])),
+      visibleNotesOn(run).flatMap(({ note, remark }) => (isInPart(note, reference) ? remark : [])),
     notesOnFamily: (run) =>
       annotations
         .filter(({ runs }) => runs.some((each) => rootOf(each) === rootOf(run)))
@@ -75,6 +76,19 @@ export function storedNotesOf(workspace: Workspace, gallery: Gallery): StoredNot
 
 export function unpinned(remarks: readonly InsertedRemark[]): PinnedRemark[] {
   return remarks.map((remark) => ({ ...remark, event: -1 }));
+}
+
+/** Decides from the stored trace IDs what `pinReaderNote` decides from the trace. */
+function isInPart({ heading, place }: ReaderNote, reference: unknown): boolean {
+  const { part } = splitPart(heading);
+  if (part === undefined || part === reference) return true;
+  if (typeof reference !== 'string') return false;
+  const [written, shown] = [tracesOfReference(part), tracesOfReference(reference)];
+  if (written.length < 2 && shown.length < 2) return false;
+  const hasAllRequests = written.length > 0 && written.every((id) => shown.includes(id));
+  // A note on a span is in every diagram that has the span. Any other note needs the same requests.
+  if (place?.atSpan !== undefined) return hasAllRequests || shown.includes(place.atSpan.trace);
+  return hasAllRequests && written.length === shown.length;
 }
 
 function remarkOf({ author, text, place }: ReaderNote): Remark {
