@@ -16,11 +16,12 @@ import { deckInEdition } from './edition';
 import type { AddedDiagram } from './illustration/added-diagrams';
 import { blocksHtml } from './html/blocks-html';
 import type { ChapterSection, Deck, Page, Run } from './deck';
-import { MAX_FILES, deckFiles } from '../workspace/runs/deck-files';
+import { MAX_FILES, deckFiles, omission } from '../workspace/runs/deck-files';
 import type { DeckFile } from '../workspace/runs/deck-files';
 import { omittedVariants, variantsOfEmbedded, withVariants } from '../workspace/runs/deck-variants';
 import type { DeckEntry, EmbeddedVariants } from '../workspace/runs/deck-variants';
 import { documentNotesWarnings } from '../workspace/runs/document-notes';
+import { omittedNotesFiles } from '../workspace/runs/folder-notes';
 import type { Environment } from '../workspace/environment';
 import { formerPagesOf, publishedFilesOf } from './former-pages';
 import { illustrate } from './illustration/illustrate';
@@ -83,7 +84,7 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
     'chapter' in input
       ? pathOf(environment.gallery, input.chapter).map(({ path }) => environment.bundled(path))
       : input.files;
-  const { files: listed, omissions: unlisted } = await deckFiles(inputs, environment);
+  const { files: listed, omissions: unlisted, strayNotes } = await deckFiles(inputs, environment);
   const files = await withNotesChapter(listed, input, environment);
   const added = await illustrate(environment, files, skipsIllustratedChapters(input));
   const {
@@ -119,6 +120,8 @@ export async function buildDeck(input: DeckInput, environment: Environment, hasW
   const answers = await addAnswers(list, built, entries, addEntry);
   omissions.push(...(answers?.omissions ?? []).filter((each) => !excess.includes(each)));
   omissions.push(...list.omittedDiagrams, ...list.detachedRemarks);
+  const notesFiles = await omittedNotesFiles(environment, strayNotes, list.sources.values());
+  omissions.push(...omission('the run of these notes is not in the export', notesFiles));
   const { disclosures, omissions: undecided } = await reviewWarnings(list);
   omissions.unshift(...undecided);
   // The review of a document with inserted pictures has counted the notes that belong to it.

@@ -71,3 +71,15 @@ test('an export warns that it omits the notes on a diagram inside a Markdown fil
     expect(err).toContain('flows.md.anna.notes.md are not included, because their diagram is inside a Markdown file.');
   }
 });
+
+test('a folder of logs is one run, and a log with notes also has its own page', async () => {
+  file('logs/.git/HEAD', '');
+  file('logs/first.log', 'n1 sent Vote to n2\nn2 sent Ack to n1\n');
+  file('logs/second.log', 'n3 sent Probe to n4\nn4 sent Ack to n3\n');
+  file('logs/first.kim.notes.md', '# [Run](first.log)\n\n## The whole run\n\nNote-on-log\n');
+  const { err } = await faultline('export', 'logs', '--out', 'out.html');
+  expect(err).not.toContain('Not included');
+  const html = readFileSync(pathOf('out.html'), 'utf8');
+  expect(html).toContain('Note-on-log');
+  expect(html).toContain('Probe');
+});

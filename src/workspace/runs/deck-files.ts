@@ -4,6 +4,8 @@ import { TEXT_FILE } from '../../notes/matching/plain-text';
 import { hasCopyName } from '../../notes/user/identical-notes';
 import { folderOf, runName } from '../../notes/user/run-name';
 import type { Environment, FolderFile } from '../environment';
+import { folderNotes } from './folder-notes';
+import type { StrayNotes } from './folder-notes';
 import { isMarkdown } from './markdown-files';
 
 export interface DeckFile extends FolderFile {
@@ -22,6 +24,7 @@ export interface DeckFiles {
   readonly files: readonly DeckFile[];
   /** A sentence for each group of files that is not included. */
   readonly omissions: readonly string[];
+  readonly strayNotes: readonly StrayNotes[];
 }
 
 export const MAX_FILES = 200;
@@ -39,6 +42,7 @@ export async function deckFiles(inputs: readonly string[], environment: Environm
   const below: FolderFile[] = [];
   const data: string[] = [];
   const unreadable: string[] = [];
+  const strayNotes: StrayNotes[] = [];
   const omissions: string[] = [];
   for (const input of inputs) {
     const content = await list(input);
@@ -48,18 +52,22 @@ export async function deckFiles(inputs: readonly string[], environment: Environm
     }
     if (!content.isComplete) omissions.push(`${nameOf(input)} has too many subfolders, so some were not searched.`);
     for (const path of content.unreadable.toSorted()) unreadable.push(path || `${nameOf(input)}/`);
-    const pages = content.files.filter(isPage).sort(byFolderAndName);
-    const others = pathsOf(content.files.filter((file) => !isPage(file))).filter((path) => DATA_FILE.test(path));
+    const { annotated, isFolderAnnotated, stray } = await folderNotes(environment, input, content.files);
+    const isShown = (file: FolderFile): boolean => isPage(file) || annotated.has(file);
+    const pages = content.files.filter(isShown).sort(byFolderAndName);
+    const others = pathsOf(content.files.filter((file) => !isShown(file))).filter((path) => DATA_FILE.test(path));
     const own = withoutRepeats(
       pages.filter(({ path }) => !isNested(path)),
       [],
     );
-    // A folder with logs and no run of its own is one recording.
+    // A folder with logs and no run of its own is one recording, unless that only repeats the page of an annotated log.
+    const dataFiles = content.files.filter((file) => !isPage(file) && DATA_FILE.test(file.path));
+    const repeatsPage = dataFiles.length === 1 && others.length === 0 && !isFolderAnnotated;
     const isRecording =
-      own.every(({ path }) => OPTIONAL_FILE.test(path)) &&
-      others.some((path) => !isNested(path) && path.endsWith('.log'));
-    for (const file of isRecording ? [{ address: input, path: nameOf(input) }, ...own] : own)
-      direct.push({ ...file, role: OPTIONAL_FILE.test(file.path) ? 'optional' : 'listed' });
+      own.every(isOptional) && !repeatsPage && dataFiles.some(({ path }) => !isNested(path) && path.endsWith('.log'));
+    if (isRecording) direct.push({ address: input, path: nameOf(input), role: 'listed' });
+    for (const file of own) direct.push({ ...file, role: isOptional(file) ? 'optional' : 'listed' });
+    strayNotes.push(...stray.filter(({ path }) => !isInCopy(path)));
     for (const file of pages) if (isNested(file.path)) below.push(file);
     if (!isRecording) for (const path of others.sort()) if (!isInCopy(path)) data.push(path);
   }
@@ -81,7 +89,7 @@ export async function deckFiles(inputs: readonly string[], environment: Environm
   const files: DeckFile[] = [];
   for (const file of [...direct, ...optional])
     files.push({ ...file, isMarkdown: await isMarkdown(environment, file.address) });
-  return { files, omissions };
+  return { files, omissions, strayNotes };
 }
 
 export function isPageOrDataFile(path: string): boolean {
@@ -91,6 +99,11 @@ export function isPageOrDataFile(path: string): boolean {
 /** A file that is listed for its notes is a run, whatever its name. */
 function isPage({ path, notesFile }: FolderFile): boolean {
   return notesFile !== undefined || PAGE_FILE.test(path);
+}
+
+/** A file that gets a page only for its notes, such as a log, can have any content. */
+function isOptional(file: FolderFile): boolean {
+  return OPTIONAL_FILE.test(file.path) || !isPage(file);
 }
 
 function isNested(path: string): boolean {
