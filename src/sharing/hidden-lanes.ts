@@ -4,10 +4,12 @@
  */
 import { countText } from '../base/wording/count';
 import type { PinnedNote } from '../rpc/messages';
+import { clusterLogsOf } from '../trace/cluster/report';
 import type { SharedTrace } from '../trace/shared-trace';
 import { explainedOf } from '../trace/span-report/explained';
 import { titleOf } from '../trace/span-report/report';
-import type { EventDetail, Trace, TraceHeader } from '../trace/trace';
+import type { Trace, TraceHeader } from '../trace/trace';
+import { clusterDetailWithout, clusterLogsWithout, createRewording } from './hidden-members';
 import { explainedWithout, holesWithout } from './hidden-spans';
 import type { Placeholders } from './hidden-spans';
 
@@ -32,13 +34,20 @@ export function withoutHiddenLanes(shared: SharedTrace, { trace, hiddenLanes = [
   const spans = analysis && explainedWithout(analysis, byLane, ids);
   const placeholders = new Map([...(spans?.operations ?? []), ...ids]);
   const title = spans && titleOf(spans.explained.explanation);
+  const logs = clusterLogsOf(shared);
+  const names = shared.header.nodes.map(({ id }) => id);
+  const reword = logs && createRewording(names, ids);
+  const cluster = reword && clusterLogsWithout(logs, ids, reword);
   return {
     ...shared,
     header: { ...headerWithout(shared.header, ids), ...(title !== undefined && { title, displayTitle: title }) },
     labels: shared.labels.map((label) => placeholders.get(label) ?? label),
     holes: holesWithout(shared.holes, ids),
-    origin: spans ? { kind: 'spans', explained: spans.explained } : shared.origin,
-    detail: (event) => replaced(shared.detail(event), placeholders) as EventDetail,
+    origin: spans ? { kind: 'spans', explained: spans.explained } : cluster ? { kind: 'log', cluster } : shared.origin,
+    detail(event) {
+      const detail = shared.detail(event);
+      return replaced(reword ? clusterDetailWithout(detail, reword) : detail, placeholders);
+    },
   };
 }
 

@@ -2,6 +2,7 @@
  * Finds glossary terms in any text, such as a note, a diagram label or a comment in a scenario, so that the same rule
  * applies everywhere.
  */
+import { escapeRegExp } from '../../base/escape-regexp';
 
 /** A glossary entry. */
 export interface Term {
@@ -64,8 +65,4 @@ export function withPlural(form: string): string[] {
 
 function normalize(form: string): string {
   return form.toLowerCase().replace(/[\s-]+/gu, ' ');
-}
-
-function escapeRegExp(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 }
