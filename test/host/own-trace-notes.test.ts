@@ -17,7 +17,13 @@ test.for([{}, { seed: 42 }, { model: 'login', seed: 42 }])(
     onTestFinished(() => window.close());
     const settled = (action: unknown) => Promise.all([action, window.clock.settle()]);
     window.settings.set('notes.author', 'Reader');
-    const header = { faultline: 1, title: 'Login', unit: 'us', nodes: [{ id: 'web' }, { id: 'auth' }], ...fields };
+    const header = {
+      faultline: 1,
+      title: 'Login of user@example.com',
+      unit: 'us',
+      nodes: [{ id: 'web' }, { id: 'auth' }],
+      ...fields,
+    };
     await settled(window.disk.write(FILE, [header, ...EVENTS].map((line) => `${JSON.stringify(line)}\n`).join('')));
     await settled(window.execute('vscode.openWith', FILE, RECORDING));
     await settled(window.execute('faultline.addNote', { event: 0, text: 'Why?' }));

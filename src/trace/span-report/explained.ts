@@ -1,5 +1,6 @@
 /** Associates a trace with the analysis of the spans that it was built from. */
 import type { Identifier } from '../identifier';
+import { laneNameOf } from '../lane-key';
 import type { PlainObject, Trace } from '../trace';
 import type { SpanId } from './event-keys';
 import type { Explanation, TraceSummary } from './explanation';
@@ -75,10 +76,14 @@ export function explainedOf({ origin }: Trace): Explained | undefined {
   return origin.kind === 'spans' ? origin.explained : undefined;
 }
 
-/** Returns the id that a lane has now. The rest of a recording can rename the lane that a note or a view has stored. */
-export function currentLaneId(trace: Trace, storedId: string): string {
+/** Returns the id that a lane has now, from its stored name or key. The rest of a recording can rename a lane. */
+export function currentLaneId(trace: Trace, stored: string): string {
   const { nodes } = trace.header;
-  if (nodes.some(({ id }) => id === storedId)) return storedId;
-  const former = explainedOf(trace)?.explanation.formerLanes?.find(({ id }) => id === storedId);
-  return nodes[former?.lane ?? -1]?.id ?? storedId;
+  const formerLanes = explainedOf(trace)?.explanation.formerLanes ?? [];
+  const name = laneNameOf(
+    stored,
+    [...nodes, ...formerLanes].map(({ id }) => id),
+  );
+  if (nodes.some(({ id }) => id === name)) return name;
+  return nodes[formerLanes.find(({ id }) => id === name)?.lane ?? -1]?.id ?? stored;
 }

@@ -7,11 +7,14 @@ import { findNoted, spanEventIdOf } from '../../../notes/user/span-location';
 import type { LoadedRun } from '../../../workspace/environment';
 import { noteHeading, stepCaptions } from '../../../workspace/runs/reader-notes';
 import type { NoteToWrite } from '../../../rpc/note-draft';
+import { isSharedLaneName, sharedLaneName } from '../../../sharing/lane-name';
 import { sharedCopy } from '../../../sharing/shared-copy';
 import { authoredLinesOf } from '../../../trace/authored';
-import { referenceOf, traceReference } from '../../../trace/file-parts';
-import { explainedOf } from '../../../trace/span-report/explained';
+import { fileTitleOf, referenceOf, traceReference } from '../../../trace/file-parts';
+import { isLaneKey, laneKeyOf } from '../../../trace/lane-key';
+import { currentLaneId, explainedOf } from '../../../trace/span-report/explained';
 import { shownEventCaption } from '../../../trace/story/shown-caption';
+import type { Trace } from '../../../trace/trace';
 import { isBundled } from '../../bundled-files';
 import type { LiveRun } from '../../view/feed';
 import type { View } from '../../view/views';
@@ -34,8 +37,11 @@ export function locationOf(
   switch (location.on) {
     case 'whole':
       return {};
-    case 'lane':
-      return trace.header.nodes.some(({ id }) => id === location.lane) ? { lane: location.lane } : undefined;
+    case 'lane': {
+      const { lane } = location;
+      if (!trace.header.nodes.some(({ id }) => id === lane)) return undefined;
+      return { lane: isSharedLaneName(lane, trace) ? lane : laneKeyOf(lane) };
+    }
     case 'event':
       return isEvent(location.event) ? at(location.event) : undefined;
     case 'stretch': {
@@ -47,6 +53,11 @@ export function locationOf(
       return { ...at(from), until, ...(untilSpan && { untilSpan }) };
     }
   }
+}
+
+/** Returns the title for a new notes file. The title of a recording can have a value. */
+export function notesFileTitleOf(trace: Trace): string {
+  return fileTitleOf(sharedCopy(trace));
 }
 
 export function headingIn({ uri, step }: View, { trace, notes }: LiveRun, location: NoteLocation): string | undefined {
@@ -62,8 +73,8 @@ export function headingOf(run: NotedRun, location: NoteLocation, step?: View['st
 }
 
 /**
- * Returns the caption of a note's step, if it has one. Outside the story, each event is a step. A notes file is shared,
- * so the caption has no quotation.
+ * Returns the caption of a note's step, or of a lane that is stored as a key. Outside the story, each event is a step.
+ * A notes file is shared, so the caption has no quotation.
  */
 function captionOf(
   { trace, notes, isSample }: NotedRun,
@@ -71,7 +82,8 @@ function captionOf(
   step: View['step'],
 ): string | undefined {
   const shared = sharedCopy(trace, isSample === true ? 'sample' : undefined);
-  const { at, until, atSpan, untilSpan } = location;
+  const { at, until, atSpan, untilSpan, lane } = location;
+  if (lane !== undefined && isLaneKey(lane)) return `Lane ${sharedLaneName(currentLaneId(trace, lane), trace, shared)}`;
   const showsEverything = step !== undefined && step.story === undefined;
   const hasOwnSteps = explainedOf(trace) !== undefined || authoredLinesOf(trace) !== undefined;
   const captions =
