@@ -4,6 +4,7 @@
  *     At the second send from shop to alice with name hash:da09e3
  */
 import type { EventRule } from '../trace/match';
+import { keyedAddress } from '../notes/remarks/keyed-address';
 import type { PinnedRemark } from '../notes/remarks/letters';
 import type { Remark } from '../notes/remarks/remark';
 import { authorKeyOf, parseAddress } from '../notes/remarks/remark-comment';
@@ -43,7 +44,7 @@ function sourceOf(
 
 /** A note keeps its count beside its identity. The label is omitted, because the remark has only its fingerprint. */
 function countOf(address: string): string {
-  const { kind, node, from, to, nth = 1 } = ruleAt(address) ?? {};
+  const { kind, node, from, to, nth = 1 } = ruleAt(keyedAddress(address)) ?? {};
   return JSON.stringify([kind, node, from, to, nth]);
 }
 

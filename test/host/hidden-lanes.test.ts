@@ -1,10 +1,15 @@
 // @module-tag slow
 /** An output has nothing of a lane that its author has hidden: not in its texts, its pictures or its embedded trace. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { fingerprintOf } from '../../src/base/hash';
 import { openRun } from '../../src/player/run/open-run';
 import { openSequence } from '../../src/player/run/open-sequence';
+import { nameNote } from '../../src/rpc/named-note';
+import { root } from '../bundled';
 import { LOCK_WAIT, fileOf, traceIdOf } from '../formats/together-spans';
-import { Sharer } from './share-window';
+import { REVIEW, Sharer, pictureIn } from './share-window';
 import type { Page } from './walk/fake/page';
 
 const span = (id: string, service: string, name: string, ms: number, fields: object): object => ({
@@ -71,6 +76,80 @@ test.each<[string, string, Page['scene']]>([
   if (run === undefined) return;
   const open = openRun(run, 900);
   expect([open.laneXs.length, openSequence(open).whole.heads.length]).toEqual([2, 2]);
+});
+
+/** Inserts the log with notes on the message to the hidden lane, on the steps up to its arrival, and on that lane. */
+async function insertedWithNotes(): Promise<Sharer> {
+  const sharer = await Sharer.open({ 'run.jsonl': LOG });
+  await sharer.openRecording('run.jsonl');
+  await sharer.club.run('addNote', { event: 2, text: 'Sent' });
+  await sharer.club.run('addNoteToStretch', { event: 0, until: 3, text: 'Round trip' });
+  await sharer.club.run('addNoteToLane', { node: 'unseen', event: 0, text: 'Slow' });
+  await sharer.showView({ hiddenLanes: ['unseen'] });
+  await sharer.share('insertRecording');
+  return sharer;
+}
+
+const lettersIn = (sharer: Sharer): string[] => pictureIn(sharer).svg.match(/(?<="remark-letter"[^>]*>)\w+/g) ?? [];
+
+test('an inserted note does not name a hidden node, is inserted once, and follows an edit of its note', async () => {
+  const sharer = await insertedWithNotes();
+  const { club, page } = sharer;
+  const inserted = club.textOf(REVIEW);
+  expect(inserted.match(/<!-- remark/g)).toHaveLength(3);
+  expect((inserted + pictureIn(sharer).svg).match(/.{0,30}unseen.{0,30}/g)).toBeNull();
+  expect([await club.refresh(undefined, REVIEW), club.textOf(REVIEW)]).toEqual([[], inserted]);
+  expect(lettersIn(sharer).sort()).toEqual(['A', 'B']);
+
+  for (const k of page.notes.keys())
+    await club.run('editNote', { note: nameNote(page.notes, k), text: `${page.notes[k]!.text} again` });
+  await club.refresh(() => 'select', REVIEW);
+  expect(club.textOf(REVIEW).match(/again|<!-- remark|unseen/g)).toEqual(
+    Array.from({ length: 3 }, () => ['again', '<!-- remark']).flat(),
+  );
+});
+
+test('an export does not call the original of an edited inserted note deleted if it has only changed', async () => {
+  const { club, page } = await insertedWithNotes();
+  const sent = page.notes.findIndex(({ text }) => text === 'Sent');
+  await club.run('editNote', { note: nameNote(page.notes, sent), text: 'Posted' });
+  await club.edit('** Sent', '** Sent, and edited here', REVIEW);
+  const { deck, warning } = await club.exported(REVIEW);
+  expect([deck.includes('edited here'), /deleted/.test(warning)]).toEqual([true, false]);
+});
+
+test('an inserted note of 0.16.0 is recognized, and Refresh removes the names from its comment', async () => {
+  const sharer = await insertedWithNotes();
+  const { club } = sharer;
+  await club.edit('** Sent', '** Sent, and edited here', REVIEW);
+  const current = club.textOf(REVIEW);
+  const names = new Map(['shop', 'mail', 'unseen'].map((name) => [`hash:${fingerprintOf(name)}`, name]));
+  await club.edit(
+    current,
+    current.replace(/hash:\w+/g, (key) => names.get(key)!),
+    REVIEW,
+  );
+  expect(club.textOf(REVIEW)).toMatch(/: At the first send from mail to unseen with branches line-/);
+  expect(club.textOf(REVIEW)).toContain(': Lane unseen -->');
+
+  expect((await club.exported(REVIEW)).warning).not.toContain('lacks');
+  expect([await club.refresh(undefined, REVIEW), club.textOf(REVIEW)]).toEqual([[], current]);
+  expect(lettersIn(sharer).sort()).toEqual(['A', 'B']);
+});
+
+test.for([
+  ['redis1', 'Failover from hidden node 1 to redis3'],
+  ['master', 'A text that may name a hidden node is omitted.'],
+] as const)('the findings of a cluster with the hidden node “%s”', async ([name, finding]) => {
+  const log = readFileSync(join(root, 'media/traces/clusters/redis-split-brain.log'), 'utf8');
+  const sharer = await Sharer.open({ 'cluster.log': log.replaceAll('redis1', name) });
+  await sharer.openRecording('cluster.log');
+  await sharer.showView({ hiddenLanes: [name] });
+  const { text } = await sharer.share('insertRecording');
+  expect(text).toContain(finding);
+  expect(text).not.toMatch(/redis1|from master|both hidden node/);
+  for (const entry of ['present', 'exportPicture', 'copyMermaid'])
+    expect.soft((await sharer.share(entry)).text.match(/.{0,40}redis1.{0,40}/g), entry).toBeNull();
 });
 
 test('the diagram of several requests', async () => {

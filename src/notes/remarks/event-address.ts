@@ -5,6 +5,7 @@
 import { withLabel } from '../../old-forms/hashed-label';
 import { findByPosition } from '../../old-forms/span-position/find';
 import type { PinnedNote } from '../../rpc/messages';
+import { isRecording } from '../../trace/origin';
 import { find } from '../../trace/match';
 import type { EventRule } from '../../trace/match';
 import type { Trace } from '../../trace/trace';
@@ -16,15 +17,25 @@ import type { NoteLocation } from '../user/location-heading';
 import { formatRole, parseRole } from '../user/span-heading';
 import type { SpanEventId } from '../user/location-heading';
 import { findSpanEvent, keyOfId, spanEventIdOf } from '../user/span-location';
+import { keyedAddress, withLaneNames } from './keyed-address';
 import { parseAddress } from './remark-comment';
 
 const SPAN_NAME = /^span:([\da-z]+):(.+)$/;
 
+type LocatedNote = Pick<PinnedNote, 'event' | 'until' | 'lane' | 'pin'>;
+
+/** Returns the address of a new remark. On a recording, it names no lane. */
+export function addressOf(trace: Trace, note: LocatedNote): string {
+  const address = namedAddressOf(trace, note);
+  return isRecording(trace.header) ? keyedAddress(address) : address;
+}
+
 /** A remark gets the identity of its note's line, so that both have the same event after any edit of the file. */
-export function addressOf(trace: Trace, note: Pick<PinnedNote, 'event' | 'until' | 'lane' | 'pin'>): string {
-  const { event, until, lane, pin = '' } = note;
-  if (parseAddress(pin)?.at?.line !== undefined) return pin;
-  if (event < 0) return formatLocationHeading({ lane });
+function namedAddressOf(trace: Trace, { event, until, lane, pin = '' }: LocatedNote): string {
+  const stored = parseAddress(pin);
+  if (stored?.at?.line !== undefined) return pin;
+  // The lane of a shared note has the name that its output shows.
+  if (event < 0) return formatLocationHeading({ lane: lane && (stored?.lane ?? lane) });
   const location = { at: ruleOf(trace, event), until: until === undefined ? undefined : ruleOf(trace, until) };
   return formatLocationHeading(location) + sentSuffix(location);
 }
@@ -43,7 +54,7 @@ export function addressOfLocation(location: NoteLocation): string {
 export function eventAt(trace: Trace, address: string, end: 'at' | 'until' = 'at', part?: string): number {
   const rule = parseAddress(address)?.[end];
   if (rule === undefined) return -1;
-  if (rule.line !== undefined) return find(trace, rule);
+  if (rule.line !== undefined) return find(trace, withLaneNames(trace, rule, rule.line));
   const [, span, words = ''] = SPAN_NAME.exec(rule.name ?? '') ?? [];
   const role = parseRole(words);
   if (span !== undefined && role !== undefined)

@@ -44,7 +44,7 @@ export interface Insertions {
 }
 
 export const UNSIGNED = 'Reader’s note';
-const LABEL = /^(?:([A-Z]{1,3}) · )?(.+?)(?: \((?:(?:at|under) “|at the |(?:on )?lane |in \w+ “).*\))?:$/;
+const LABEL = /^(?:([A-Z]{1,3}) · )?(.+?)(?: \((?:(?:at|under) “|at the |(?:on )?lane |hidden node |in \w+ “).*\))?:$/;
 
 export function insertionsIn(markdown: string): Insertions {
   const hasAny = /\*\*(?:Remark by|My remark|[A-Z]+ ·)|<!--\s*remark|\.faultline\.svg/.test(markdown);

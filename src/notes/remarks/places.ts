@@ -1,6 +1,7 @@
 /** Groups the pictures and remarks of a document into places. The pictures of a place have the same letters. */
 import type { PictureMarker } from '../user/inserted-picture';
 import type { InsertedRemark, Insertions, LinkedPicture } from './inserted-remarks';
+import { keyedAddress } from './keyed-address';
 import type { PinnedRemark } from './letters';
 
 /** The different diagrams of one run in one section, and their remarks. */
@@ -41,7 +42,7 @@ export function placesOf({ pictures, remarks }: Insertions, markerOf: MarkerOf):
 /** Returns the remarks that repeat an earlier one of their place, apart from its letter. */
 export function copiesIn({ remarks }: Place): InsertedRemark[] {
   const keys = remarks.map(({ author, comment, location, words, textKey, isDamaged, letter }) =>
-    JSON.stringify([author, comment?.address ?? location, words, textKey, isDamaged && letter]),
+    JSON.stringify([author, comment ? keyedAddress(comment.address) : location, words, textKey, isDamaged && letter]),
   );
   return remarks.filter((_, k) => keys.indexOf(keys[k]!) < k);
 }

@@ -4,6 +4,7 @@ import { contentOfNote, mayShareAuthor } from './inserted-remarks';
 import type { InsertedRemark } from './inserted-remarks';
 import type { ReaderNote } from '../user/notes-file';
 import { addressOfLocation } from './event-address';
+import { isSameAddress } from './keyed-address';
 import { quotedCaption } from './remark';
 import { authorKeyOf } from './remark-comment';
 
@@ -25,7 +26,7 @@ export function privateCopies(
     const isSource = ({ text }: ReaderNote): boolean => contentOf(text).textKey === comment?.text;
     const hasLocation = ({ heading, place }: ReaderNote): boolean =>
       location?.endsWith(quotedCaption(heading)) === true ||
-      (place?.at !== undefined && comment?.address === addressOfLocation(place));
+      (place?.at !== undefined && comment !== undefined && isSameAddress(comment.address, addressOfLocation(place)));
     const [hidden, shared] = [privateNotes.filter(isByAuthor), sharedNotes.filter(isByAuthor)];
     if (hidden.length === 0 || shared.some(({ text }) => contentOf(text).words === words)) return false;
     // A stored remark can continue after an unpaired `%%`.

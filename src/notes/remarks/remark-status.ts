@@ -1,6 +1,7 @@
 /** Relates the notes on a run to the remarks that were copied from them. */
 import { contentOfNote, mayShareAuthor } from './inserted-remarks';
 import type { InsertedRemark } from './inserted-remarks';
+import { isSameAddress } from './keyed-address';
 import type { PinnedRemark } from './letters';
 import { remarksOnRun } from './places';
 import type { Place } from './places';
@@ -84,7 +85,7 @@ export function isUnedited({ comment, author, textKey }: InsertedRemark): boolea
 
 function isAt({ comment, event, location }: PinnedRemark, remark: Remark): boolean {
   if (comment === undefined) return location === remark.location;
-  return event < 0 ? comment.address === remark.address : event === remark.event;
+  return event < 0 ? isSameAddress(comment.address, remark.address) : event === remark.event;
 }
 
 /** Whether a remark on a story or a log has lost its line, or was inserted without one, while its note has an event. */

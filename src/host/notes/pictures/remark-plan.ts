@@ -2,6 +2,7 @@
 import { lettersIn } from '../../../formats/svg/letters';
 import { verbatimTextOf } from '../../../notes/markdown/markdown';
 import { identifiedNoteOf, isCounted } from '../../../old-forms/counted-remark';
+import { currentAddress } from '../../../old-forms/named-address';
 import { remarkCommentOfNote } from '../../../notes/remarks/decisions';
 import { DocumentDraft } from '../../../notes/remarks/document-draft';
 import type { LinkedPicture } from '../../../notes/remarks/inserted-remarks';
@@ -59,17 +60,18 @@ export async function planRemarks(
   return { content, quotes: kept.length === 0 ? quotes : [...quotes, kept.join('\n')] };
 }
 
-/** Pins the remarks of a place. An older remark gets the line identity of its note, also in the draft. */
+/** Pins the remarks of a place. An older remark gets the current form of its address, also in the draft. */
 async function pinToLines({ remarks }: Place, run: DrawnRun, draft: DocumentDraft): Promise<PinnedRemark[]> {
   const pinned = pinRemarks(remarks, run.trace, run.part);
-  if (run.source === 'scenario' || !pinned.some(isCounted)) return pinned;
-  const notes = await remarksOn(run);
+  if (run.source === 'scenario') return pinned;
+  const notes = pinned.some(isCounted) ? await remarksOn(run) : [];
   return pinned.map((remark) => {
+    if (remark.comment === undefined) return remark;
     const note = identifiedNoteOf(remark, pinned, notes);
-    if (note === undefined) return remark;
-    const comment = { ...remark.comment!, address: note.address };
+    const comment = { ...remark.comment, address: note?.address ?? currentAddress(run.trace, remark.comment.address) };
+    if (comment.address === remark.comment.address) return remark;
     draft.replaceComment(remark, formatComment(comment, remark.letter));
-    return { ...remark, event: note.event, comment, isUnconfirmed: undefined };
+    return { ...remark, event: note?.event ?? remark.event, comment, isUnconfirmed: undefined };
   });
 }
 
