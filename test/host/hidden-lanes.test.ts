@@ -109,13 +109,13 @@ test('an inserted note does not name a hidden node, is inserted once, and follow
   );
 });
 
-test('an export does not call the original of an edited inserted note deleted if it has only changed', async () => {
+test('an export does not call the original of an edited inserted note gone if it has only changed', async () => {
   const { club, page } = await insertedWithNotes();
   const sent = page.notes.findIndex(({ text }) => text === 'Sent');
   await club.run('editNote', { note: nameNote(page.notes, sent), text: 'Posted' });
   await club.edit('** Sent', '** Sent, and edited here', REVIEW);
   const { deck, warning } = await club.exported(REVIEW);
-  expect([deck.includes('edited here'), /deleted/.test(warning)]).toEqual([true, false]);
+  expect([deck.includes('edited here'), warning.includes('is gone')]).toEqual([true, false]);
 });
 
 test('an inserted note of 0.16.0 is recognized, and Refresh removes the names from its comment', async () => {

@@ -4,6 +4,7 @@ import { decisionsIn, remarkComment, skipComment } from '../../notes/remarks/dec
 import type { Decisions } from '../../notes/remarks/decisions';
 import { contentOfNote, insertionsIn, mayShareAuthor } from '../../notes/remarks/inserted-remarks';
 import type { InsertedRemark, Insertions, LinkedPicture } from '../../notes/remarks/inserted-remarks';
+import { isSameAddress } from '../../notes/remarks/keyed-address';
 import { placesOf } from '../../notes/remarks/places';
 import type { Place } from '../../notes/remarks/places';
 import type { Remark } from '../../notes/remarks/remark';
@@ -172,7 +173,9 @@ function comparePlace({ document, stored, decisions }: Context, place: Place): C
   // The note of an edited remark may only have changed.
   const mayHaveChanged = ({ comment }: InsertedRemark): boolean =>
     comment === undefined ||
-    sources.some(({ author, address }) => authorKeyOf(author) === comment.author && address === comment.address);
+    sources.some(
+      ({ author, address }) => authorKeyOf(author) === comment.author && isSameAddress(address, comment.address),
+    );
   const isOrphan = (remark: InsertedRemark): boolean =>
     (isUnedited(remark) || !mayHaveChanged(remark)) &&
     !offered.some(({ status }) => status.outdated?.line === remark.line) &&
