@@ -31,7 +31,7 @@ function request(trace: string, start: number, writeAt: number, operation: strin
 
 it.each<[string, object, boolean]>([
   ['update', update([ID, { $inc: { total: 5 } }]), false],
-  ['update', update([ID, { $push: { items: { $each: ['?'] } }, $set: { updatedAt: '?', state: '?' } }]), false],
+  ['update', update([ID, { $push: { items: { $each: ['?'] } }, $set: { updatedAt: '?' } }]), false],
   ['update', update([ID, { $setOnInsert: { total: '?' } }]), false],
   ['update', update([ID, [{ $set: { total: { $add: ['$total', 5] } } }]]), false],
   ['update', update([{ ...ID, __v: 3 }, { $set: { total: '?' } }]), false],
@@ -41,6 +41,7 @@ it.each<[string, object, boolean]>([
   ['updateOne', { condition: ID, updates: { $addToSet: { tags: '?' } } }, false],
   ['update', update([ID, { $set: { total: '?' } }]), true],
   ['update', update([ID, { $set: { total: '?' }, $inc: { __v: 1 } }]), true],
+  ['update', update([ID, { $set: { total: '?' }, $inc: { edits: 1 } }]), true],
   ['update', update([ID, { $set: { note: '{"$inc":{"n":1}}' } }]), true],
   [
     'update',

@@ -22,8 +22,6 @@ export function isAtomic(changes: readonly FieldChange[], compared: ReadonlySet<
     VERSION_COLUMN.test(name) || (!KEY_COLUMN.test(name) && changes.some(({ column }) => column === name));
   if (compared.size > keyCount && [...compared].some(isGuard)) return true;
   const values = changes.filter(({ column }) => !MODIFICATION_TIME.test(column));
-  // A program that lets the database compute a value does not read, modify and write the row, so a plain value beside
-  // that one is no evidence of a lost update. An ORM increments a version also if it writes back what it has read.
-  const data = values.filter(({ column }) => !VERSION_COLUMN.test(column));
-  return (data.length > 0 ? data : values).some(({ readsItself }) => readsItself === true);
+  // A plain value overwrites a concurrent one, even beside an increment, as in `SET total = ?, edits = edits + 1`.
+  return values.length > 0 && values.every(({ readsItself }) => readsItself === true);
 }

@@ -281,7 +281,7 @@ it.each([
   ['UPDATE orders SET total = total * $1, updated_at = now() WHERE id = $2', false],
   ['INSERT INTO orders (id, total) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET total = orders.total + $2', false],
   ['INSERT INTO orders (id, total) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET total = excluded.total', true],
-  ['UPDATE orders SET total = total + $1, state = $2 WHERE id = $3', false],
+  ['UPDATE orders SET total = $1, edits = edits + 1 WHERE id = $2', true],
   ['UPDATE orders SET total = $1, version = version + 1 WHERE id = $2', true],
   ['UPDATE orders SET total = coalesce($1, total) WHERE id = $2', true],
   ['UPDATE orders SET id = $1, total = $2 WHERE id = $1 AND deleted_at IS NULL', true],
