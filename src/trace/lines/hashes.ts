@@ -23,7 +23,7 @@ export function shortened(hash: number, digits: number): number {
 }
 
 /** Returns how many numbers have at most this many digits in base 36. */
-export function valueCount(digits: number): number {
+function valueCount(digits: number): number {
   return digits === 0 ? 1 : 36 * valueCount(digits - 1);
 }
 
