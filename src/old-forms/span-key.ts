@@ -9,7 +9,7 @@ import { shortTraceId, spanKeyOf } from '../trace/span-report/event-keys';
 import type { SpanId } from '../trace/span-report/event-keys';
 import { explainedOf } from '../trace/span-report/explained';
 import type { Trace } from '../trace/trace';
-import { requestLaneIds } from './request-lanes';
+import { batchCopyIds, requestLaneIds } from './request-lanes';
 
 const ONCE_READ_AS_ZIPKIN: ReadonlySet<string | undefined> = new Set(['rows', 'otel-objects']);
 const SPAN_KINDS = ['internal', 'server', 'client', 'producer', 'consumer'];
@@ -24,7 +24,12 @@ export function currentSpanKey(trace: Trace, storedKey: number): number {
     ...earlierIds(idOf(span)),
     ...requestLaneIds(explanation!, span, idOf(span)),
   ];
-  return keys.find((_, span) => idsOf(span).some((id) => spanKeyOf(id) === storedKey)) ?? storedKey;
+  const isStored = (id: SpanId): boolean => spanKeyOf(id) === storedKey;
+  return (
+    keys.find((_, span) => idsOf(span).some(isStored)) ??
+    keys.find((_, span) => batchCopyIds(explanation!, idOf(span)).some(isStored)) ??
+    storedKey
+  );
 }
 
 /** The reader of rows finds no kind in the spans of most other formats. Some consumers are servers without their links. */

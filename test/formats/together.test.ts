@@ -9,12 +9,15 @@ import { sceneOf } from '../../src/diagram/content/scene-of';
 import { sequenceDiagramOf } from '../../src/diagram/content/sequence/diagram';
 import { readAll } from '../../src/formats/format';
 import { detectReader } from '../../src/host/recording/trace-run';
+import { locate } from '../../src/notes/user/location';
 import type { NoteLocation } from '../../src/notes/user/location-heading';
 import { headingWithPart } from '../../src/notes/user/part-heading';
 import { pinReaderNote } from '../../src/notes/user/pins';
+import { spanEventIdOf } from '../../src/notes/user/span-location';
 import { sharedCopy } from '../../src/sharing/shared-copy';
 import { relationTo, togetherReference, tracesOfReference } from '../../src/trace/file-parts';
 import { selectIncident } from '../../src/trace/incident/select-incident';
+import type { EventRule } from '../../src/trace/match';
 import { explainedOf } from '../../src/trace/span-report/explained';
 import { reportLines } from '../../src/trace/span-report/report';
 import type { Together } from '../../src/trace/span-report/together';
@@ -241,6 +244,39 @@ test('a note on a span shows in each diagram with that span, and one on the lane
     ]);
   expect([[1], [0, 1]].map((drawn) => pinned(on('request', 'server'), [1, 0], drawn))).toEqual(['2 1', '2 1']);
   expect(pinned({ lane: 'request 2' }, [1, 0], [0, 1])).toBe('2 1');
+});
+
+test('a rule without a span counts the calls to shared stores on the lane of its request', () => {
+  const calls = ['BEGIN', 'get seats', 'UPDATE events SET seats = 1'].map((statement, n) => ({
+    statement,
+    from: 100 + 10 * n,
+    to: 105 + 10 * n,
+  }));
+  const trace = draw([LOCK_WAIT[0]!, { route: 'POST /orders', calls }]);
+  const spanOf = (event: number): string | undefined => {
+    const id = event < 0 ? undefined : spanEventIdOf(trace, event);
+    return id && `${id.trace.at(-1)} ${id.id.at(-1)} ${id.role}`;
+  };
+  const spanAt = (at: EventRule): string | undefined =>
+    spanOf(pinReaderNote({ place: { at }, heading: headingWithPart('A step', referenceTo([0, 1])) }, trace).event);
+  expect(spanAt({ kind: 'send', from: 'request 2', nth: 2 })).toBe('2 4 request sent');
+  expect(spanAt({ kind: 'send', from: 'request 1', type: 'COMMIT' })).toBe('1 4 request sent');
+  expect(spanAt({ kind: 'deliver', from: 'postgresql', to: 'request 2' })).toBe('2 2 response received');
+  expect(spanAt({ kind: 'end', node: 'request 1' })).toBe('1 1 end');
+  expect(spanAt({ kind: 'send', from: 'request 2', nth: 3 })).toBeUndefined();
+  expect(spanAt({ kind: 'send', from: 'shop', to: 'redis' })).toBe('2 3 request sent');
+  const link = locate({ kind: 'event', rule: { kind: 'send', from: 'request 2', nth: 2 } }, trace);
+  expect(link.ok && spanOf(link.event)).toBe('2 4 request sent');
+});
+
+test('a note on a call finds it on the lane of another request, which had a copy of each call of its batch', () => {
+  const trace = draw(LOCK_WAIT);
+  const atSpan = { trace: traceIdOf(1), id: spanIdOf(2), kind: 'client', role: 'request sent' } as const;
+  const { event } = pinReaderNote(
+    { place: { at: { kind: 'send' }, atSpan }, heading: headingWithPart('A step', referenceTo([0, 1, 2])) },
+    trace,
+  );
+  expect(spanEventIdOf(trace, event)).toEqual({ ...atSpan, trace: traceIdOf(0) });
 });
 
 test('the trace IDs alone determine the diagram', () => {

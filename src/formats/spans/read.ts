@@ -30,6 +30,7 @@ import { chooseTrace } from './span-file';
 import type { ChosenTrace, SpanFile } from './span-file';
 import { MAX_FILE_SPANS, TOO_MANY_SPANS } from './span-limit';
 import { mapTogether } from './together/map-together';
+import { requestLaneTraceOf } from './together/request-lanes/request-lane-trace';
 import { groupsOfReference, togetherPart, traceIdsOf, tracePart } from './trace-part';
 
 /** The code of an error that discards the spans of a file. */
@@ -179,6 +180,7 @@ function* mapPart(recording: ParsedSpans, options: SpanReadOptions, context: Rea
     const notes = yield* mapTogether(requests, context.builder, {
       others: listed,
       followed,
+      countedTraces: requestLaneTraceOf(requests),
       holes,
       onHole: context.hole,
     });

@@ -29,7 +29,7 @@ import { traceOfPart } from './part-heading';
 import { MAX_LINK_CHARS, tryDecode } from './run-link';
 import { formatRole, parseRole } from './span-heading';
 import type { SpanEventId } from './location-heading';
-import { findByPosition } from '../../old-forms/span-position/find';
+import { findByPosition, findInSeveralRequests } from '../../old-forms/span-position/find';
 import { findSpanEvent, keyOfId } from './span-location';
 
 export type RunLocation =
@@ -172,7 +172,7 @@ export function locate(location: RunLocation, trace: Trace): LocateResult {
       return destination.ok ? { ok: true, event: destination.event } : destination;
     }
     case 'event': {
-      const event = find(trace, location.rule);
+      const event = findInSeveralRequests(trace, (counted) => find(counted, location.rule));
       if (event >= 0) return { ok: true, event };
       if (hasLostLine(trace, location.rule)) return failure(LOST_LINE);
       const { line: _, ...rule } = location.rule;

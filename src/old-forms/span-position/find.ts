@@ -23,10 +23,19 @@ type EventFinder = (counted: Trace) => number;
 export function findByPosition(trace: Trace, part: string | undefined, eventIn: EventFinder): number {
   const all = explainedOf(trace)?.countedTraces?.();
   if (all === undefined) return eventIn(trace);
+  if (explainedOf(trace)!.explanation.together !== undefined) return findInSeveralRequests(trace, eventIn);
   const named = namedTrace(all, part);
   const events = (named === undefined ? all : [named]).map((each) => currentEvent(trace, each, eventIn));
   const [event = -1, other] = events.filter((each) => each >= 0);
   return other === undefined ? event : -1;
+}
+
+/** A reference that fits no event of several requests may count the events on the lane of one request. */
+export function findInSeveralRequests(trace: Trace, eventIn: EventFinder): number {
+  const { explanation, countedTraces } = explainedOf(trace) ?? {};
+  const event = eventIn(trace);
+  const [counted] = event < 0 && explanation?.together !== undefined ? (countedTraces?.() ?? []) : [];
+  return counted === undefined ? event : currentEvent(trace, counted, eventIn);
 }
 
 /** Sorts spans as a stored ordinal counts them: those of the counted trace that `part` names come first. */

@@ -29,7 +29,7 @@ import { keyCallsOf } from './key-calls';
 import { overlapFactOf } from './overlap-facts';
 import { statementsOf, wordStatements } from './statements';
 
-interface TogetherOptions extends Pick<MapOptions, 'holes' | 'onHole'> {
+interface TogetherOptions extends Pick<MapOptions, 'countedTraces' | 'holes' | 'onHole'> {
   /** All traces of the recording. */
   readonly others: readonly ListedTrace[];
   /** Chooses the title, and the requests to offer, if the traces share several identifiers. */
