@@ -1,5 +1,7 @@
 /** The key of a lane, such as `hash:3fa2c1`. A shared file stores it in place of a recorded name. */
 import { fingerprintOf } from '../base/hash';
+import { explainedOf } from './span-report/explained';
+import type { Trace } from './trace';
 
 const KEY = /^hash:[\da-f]{6}$/;
 
@@ -16,4 +18,16 @@ export function laneKeyOf(name: string): string {
 export function laneNameOf(stored: string, names: readonly string[]): string {
   const [name, ...others] = isLaneKey(stored) ? new Set(names.filter((each) => laneKeyOf(each) === stored)) : [];
   return name !== undefined && others.length === 0 ? name : stored;
+}
+
+/** Returns the id that a lane has now, from its stored name or key. The rest of a recording can rename a lane. */
+export function currentLaneId(trace: Trace, stored: string): string {
+  const { nodes } = trace.header;
+  const formerLanes = explainedOf(trace)?.explanation.formerLanes ?? [];
+  const name = laneNameOf(
+    stored,
+    [...nodes, ...formerLanes].map(({ id }) => id),
+  );
+  if (nodes.some(({ id }) => id === name)) return name;
+  return nodes[formerLanes.find(({ id }) => id === name)?.lane ?? -1]?.id ?? stored;
 }

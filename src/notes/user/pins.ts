@@ -22,7 +22,7 @@ import { eventOfInferredLane } from '../../old-forms/inferred-lane';
 import { eventOfRequestLane } from '../../old-forms/request-lanes';
 import { splitPart } from './part-heading';
 import { spanSuffix } from './span-heading';
-import { currentLaneId } from '../../trace/span-report/explained';
+import { currentLaneId } from '../../trace/lane-key';
 import { eventOfNote, findNoted, findSpanEvent, keyOfId } from './span-location';
 
 export interface PinWarning {

@@ -1,6 +1,5 @@
 /** Associates a trace with the analysis of the spans that it was built from. */
 import type { Identifier } from '../identifier';
-import { laneNameOf } from '../lane-key';
 import type { PlainObject, Trace } from '../trace';
 import type { SpanId } from './event-keys';
 import type { Explanation, TraceSummary } from './explanation';
@@ -74,16 +73,4 @@ export interface CountedTrace {
 /** Returns the analysis of a trace. Undefined if the trace has no spans, or is still being read. */
 export function explainedOf({ origin }: Trace): Explained | undefined {
   return origin.kind === 'spans' ? origin.explained : undefined;
-}
-
-/** Returns the id that a lane has now, from its stored name or key. The rest of a recording can rename a lane. */
-export function currentLaneId(trace: Trace, stored: string): string {
-  const { nodes } = trace.header;
-  const formerLanes = explainedOf(trace)?.explanation.formerLanes ?? [];
-  const name = laneNameOf(
-    stored,
-    [...nodes, ...formerLanes].map(({ id }) => id),
-  );
-  if (nodes.some(({ id }) => id === name)) return name;
-  return nodes[formerLanes.find(({ id }) => id === name)?.lane ?? -1]?.id ?? stored;
 }
