@@ -30,7 +30,7 @@ import { chooseTrace } from './span-file';
 import type { ChosenTrace, SpanFile } from './span-file';
 import { MAX_FILE_SPANS, TOO_MANY_SPANS } from './span-limit';
 import { mapTogether } from './together/map-together';
-import { requestLaneTraceOf } from './together/request-lanes/request-lane-trace';
+import { requestLaneTraceOf } from '../../old-forms/span-position/request-lane-trace';
 import { groupsOfReference, togetherPart, traceIdsOf, tracePart } from './trace-part';
 
 /** The code of an error that discards the spans of a file. */

@@ -1,15 +1,15 @@
 /** Selects and orders the spans that the counted trace of several requests has on the lane of each request. */
-import { runToEnd } from '../../../../base/job';
-import { TOLERANCE_NS } from '../../../../span-analysis/graph/span-graph';
-import type { SpanGraph } from '../../../../span-analysis/graph/span-graph';
-import { isSameStore, isStoreCall, storeOf } from '../../../../span-analysis/overlaps/store';
-import type { Store } from '../../../../span-analysis/overlaps/store';
-import { retriesOf } from '../../../../span-analysis/repeats/retries';
-import { factsOf } from '../../../../spans/facts/read-facts';
-import { isConnectionWait, isEnqueue } from '../../../../spans/queues';
-import type { Span } from '../../../../spans/span';
-import { hasFailed } from '../../../../spans/span-error';
-import { operationName, operationText } from '../../../../trace/span-report/operation';
+import { runToEnd } from '../../base/job';
+import { TOLERANCE_NS } from '../../span-analysis/graph/span-graph';
+import type { SpanGraph } from '../../span-analysis/graph/span-graph';
+import { isSameStore, isStoreCall, storeOf } from '../../span-analysis/overlaps/store';
+import type { Store } from '../../span-analysis/overlaps/store';
+import { retriesOf } from '../../span-analysis/repeats/retries';
+import { factsOf } from '../../spans/facts/read-facts';
+import { isConnectionWait, isEnqueue } from '../../spans/queues';
+import type { Span } from '../../spans/span';
+import { hasFailed } from '../../spans/span-error';
+import { operationName, operationText } from '../../trace/span-report/operation';
 
 interface Times {
   readonly start: number | undefined;

@@ -4,25 +4,25 @@
  *
  *     ## At the second send from `"request 1"` to `"postgresql"` (in trace “4bf92f” with 7a01c3)
  */
-import { runToEnd } from '../../../../base/job';
-import { memoize } from '../../../../base/structures/memoize';
-import { mapSpans } from '../../map';
-import { inStartOrder } from '../../../../span-analysis/follow/identifier-index';
-import { TOLERANCE_NS, spanGraphOf } from '../../../../span-analysis/graph/span-graph';
-import type { SpanGraph } from '../../../../span-analysis/graph/span-graph';
-import { isWholeHandler } from '../../../../span-analysis/overlaps/sessions';
-import type { ListedTrace } from '../../../../span-analysis/trace-list';
-import { factsOf, readFacts, withFacts } from '../../../../spans/facts/read-facts';
-import { linkSpans } from '../../../../spans/link-spans';
-import { isConnectionWait, isPoolWait } from '../../../../spans/queues';
-import { NO_LINKS, NO_NOTES } from '../../../../spans/span';
-import type { Span } from '../../../../spans/span';
-import { createTraceBuilder } from '../../../../trace/builder';
-import { explainedOf } from '../../../../trace/span-report/explained';
-import type { CountedTrace } from '../../../../trace/span-report/explained';
-import { operationText } from '../../../../trace/span-report/operation';
-import { requestName } from '../../../../trace/span-report/together';
-import type { Trace } from '../../../../trace/trace';
+import { runToEnd } from '../../base/job';
+import { memoize } from '../../base/structures/memoize';
+import { mapSpans } from '../../formats/spans/map';
+import { inStartOrder } from '../../span-analysis/follow/identifier-index';
+import { TOLERANCE_NS, spanGraphOf } from '../../span-analysis/graph/span-graph';
+import type { SpanGraph } from '../../span-analysis/graph/span-graph';
+import { isWholeHandler } from '../../span-analysis/overlaps/sessions';
+import type { ListedTrace } from '../../span-analysis/trace-list';
+import { factsOf, readFacts, withFacts } from '../../spans/facts/read-facts';
+import { linkSpans } from '../../spans/link-spans';
+import { isConnectionWait, isPoolWait } from '../../spans/queues';
+import { NO_LINKS, NO_NOTES } from '../../spans/span';
+import type { Span } from '../../spans/span';
+import { createTraceBuilder } from '../../trace/builder';
+import { explainedOf } from '../../trace/span-report/explained';
+import type { CountedTrace } from '../../trace/span-report/explained';
+import { operationText } from '../../trace/span-report/operation';
+import { requestName } from '../../trace/span-report/together';
+import type { Trace } from '../../trace/trace';
 import { GAP_NS, attemptsAround, placed, sharedCallsOf } from './shared-calls';
 import type { SharedCall } from './shared-calls';
 
