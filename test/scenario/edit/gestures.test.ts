@@ -250,7 +250,8 @@ function expectOnlyRequestedChange(
 /** Returns the expected notes after the gesture. notes.test.ts checks where a new note is pinned. */
 function expectedNotes({ scenario, text }: Draft, gesture: SeededGesture): readonly object[] {
   const changesRun = AFFECTED_PART[gesture.do] !== 'model';
-  const kept = scenario.notes.map((note) => {
+  // `isOfOtherMethod` is not stored. It follows from the note's text and the parameters.
+  const kept = scenario.notes.map(({ isOfOtherMethod: _derived, ...note }) => {
     // An inherited highlight describes the original run.
     const isInherited = note.span.start >= text.length;
     return trimmed(changesRun && isInherited ? { ...note, highlight: undefined } : note);
