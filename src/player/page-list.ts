@@ -13,6 +13,7 @@ import { paragraphHtml } from './html/html';
 import type { DocumentReview } from '../workspace/review/review';
 import { createDeckResults } from './results/lesson-results';
 import type { DeckResults } from './results/lesson-results';
+import { outdatedTextWarnings } from './page-warnings';
 import { runWarningsOf } from './run/scenario-experiments';
 import { remedyOf } from './run/remedy';
 import { predictionQuestions, runPage } from './run/run-page';
@@ -238,8 +239,12 @@ function pageExperiments(id: string, { lesson, run }: Page): Page['experiments']
 
 /** A what-if has no warnings: its change may prevent a fault of the original, and its line numbers belong to no file. */
 function runWarnings({ draft, trace, isWhatIf }: LoadedRun, pageName: string, results: DeckResults): string[] {
-  const problems = draft === undefined || isWhatIf === true ? [] : runWarningsOf(draft, trace, results.experiments);
-  return problems.map(({ line, message }) => `Scenario “${pageName}”, line ${line}: ${message}`);
+  if (draft === undefined || isWhatIf === true) return [];
+  const problems = runWarningsOf(draft, trace, results.experiments);
+  return [
+    ...problems.map(({ line, message }) => `Scenario “${pageName}”, line ${line}: ${message}`),
+    ...outdatedTextWarnings(trace, pageName),
+  ];
 }
 
 /** Returns the warnings of a Mermaid or PlantUML diagram. The omissions of a page state those of another format. */

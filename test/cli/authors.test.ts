@@ -59,6 +59,32 @@ also: { faults: [{ lose: { type: Commit, to: b, nth: 1 } }] }`,
   expect([status, hasVerdict, warnings.length]).toEqual([0, isShown, isShown ? 0 : 2]);
 });
 
+test.each([
+  ['violated', undefined],
+  ['holds', 'the page omits 2 texts as outdated, because the run fails an expectation.'],
+])('an export reports the texts that it omits: %s', async (expectation, warning) => {
+  file(
+    `${expectation}.scenario.yaml`,
+    `faultline: 1
+title: Double charge
+about: The shop charges alice twice.
+model: request-reply
+params: { timeout: 100ms, retries: 1, idempotencyKey: false }
+nodes: { client: [alice], server: [shop] }
+workload: [{ at: 0ms, client: alice, op: charge, args: { amount: 10 } }]
+faults: [{ lose: { type: Reply, nth: 1 } }]
+expect: [{ ${expectation}: charged-at-most-once }]`,
+  );
+  const { err } = await faultline(
+    'export',
+    `${expectation}.scenario.yaml`,
+    '--no-what-if',
+    '--out',
+    `${expectation}.html`,
+  );
+  expect(/the page omits.*/.exec(err)?.[0]).toBe(warning);
+});
+
 test('an export does not warn about a fault that --set prevents', async () => {
   const { status, err } = await faultline('export', 'commit-in-doubt', '--set', 'refuse=c', '--out', 'refused.html');
   expect([status, err]).toEqual([0, expect.not.stringContaining('this fault')]);

@@ -53,6 +53,8 @@ const EXPORTED_WITHOUT_GIT =
 /** An edit of a setup hides its stored verdict, which an export reports. */
 const HIDDEN_VERDICT =
   / Scenario “[^”]+”, line \d+: the verdict is not shown: it was (?:stored for|written for a bundled scenario with) another setup\.[^.]*\./g;
+/** Such an edit also makes the copied texts outdated. */
+const OUTDATED_TEXTS = / Scenario “[^”]+”: the page omits \d+ texts? as outdated, because [^.]+\./g;
 /** A later fault can prevent the message or the node that an earlier one selects, which an export also reports. */
 const UNUSED_FAULT = / Scenario “[^”]+”, line \d+: this fault (?:matched no message|had no effect).*?\.(?= |$)/g;
 const EXPORTED_WITHOUT_WARNING = /^Exported page\.html: \d+ pages?\.(?: Included: |$)/;
@@ -201,7 +203,9 @@ export class Reader {
 
   private isExpectedExportWarning(text: string): boolean {
     const withoutFaults = text.replace(UNUSED_FAULT, '');
-    const rest = this.hasEditedSetup ? withoutFaults.replace(HIDDEN_VERDICT, '') : withoutFaults;
+    const rest = this.hasEditedSetup
+      ? withoutFaults.replace(HIDDEN_VERDICT, '').replace(OUTDATED_TEXTS, '')
+      : withoutFaults;
     return EXPORTED_WITHOUT_GIT.test(rest) || (rest !== text && EXPORTED_WITHOUT_WARNING.test(rest));
   }
 
