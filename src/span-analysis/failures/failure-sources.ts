@@ -8,8 +8,9 @@ import { factsOf } from '../../spans/facts/read-facts';
 import { DEFECT } from '../../spans/error-patterns';
 import { SPAN_FLAG, SPAN_ROLE } from '../../trace/span-report/explanation';
 import type { SpanError } from '../../trace/span-report/explanation';
+import { childrenOf } from '../../trace/span-report/tree';
 import { isInterruption, reasonOf, repeats } from './causes';
-import { TOLERANCE_NS, hasFlag } from '../graph/span-graph';
+import { TOLERANCE_NS, hasFlag, nameKey } from '../graph/span-graph';
 import type { SpanGraph } from '../graph/span-graph';
 
 interface SourceInput {
@@ -59,10 +60,27 @@ export function* sourcesOf(graph: SpanGraph, input: SourceInput): Generator<void
     const concurrent = nearest
       .filter((span) => end[span]! > start[last]! || span === last)
       .map((span) => source[span]!);
-    const reported = concurrent.findLast(isTelling) ?? concurrent.findLast(hasReason) ?? concurrent[0]!;
+    const reported =
+      concurrent.findLast(isTelling) ?? concurrent.findLast(hasReason) ?? firstLasting(graph, concurrent);
     // A span that waits for a task records its error again.
     return concurrent.find((span) => span === reported || repeats(errorOf(reported), errorOf(span)));
   }
+}
+
+/**
+ * Without client spans, a retry is not recognized. So a failed request yields to another failure if its caller sends an
+ * equal request later, and that request succeeds.
+ */
+function firstLasting(graph: SpanGraph, failures: readonly number[]): number {
+  const { parent, role, start, end } = graph;
+  const keyOf = (span: number): string => `${parent[span]} ${nameKey(graph, span)}`;
+  const requests = failures.length < 2 ? [] : failures.filter((span) => role[span] === SPAN_ROLE.server);
+  const lastSuccess = new Map<string, number>();
+  for (const caller of new Set(requests.map((span) => parent[span]!)))
+    for (const span of childrenOf(graph, caller))
+      if (role[span] === SPAN_ROLE.server && hasFlag(graph, span, SPAN_FLAG.succeeded))
+        lastSuccess.set(keyOf(span), Math.max(start[span]!, lastSuccess.get(keyOf(span)) ?? -Infinity));
+  return failures.find((span) => (lastSuccess.get(keyOf(span)) ?? -Infinity) < end[span]!) ?? failures[0]!;
 }
 
 /** Returns the nearest failed descendants of a span, except those that a request with a successful status handled. */

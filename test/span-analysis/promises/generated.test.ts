@@ -29,6 +29,11 @@ it('does not lead with an exception of a caller that only repeats the status', (
   expect(findingsOfProgram(759_676)[0]).toBe('The call from stock to postgresql SELECT debadeba failed.');
 });
 
+it('does not lead with a request that succeeded later, although no client span shows the retry', () => {
+  const found = counterexample([161_868], (execution, file) => plantedFailure(execution, outputsOf(file)[0]!));
+  expect(found).toBeUndefined();
+});
+
 it('does not call the transport of a failed tool call repeated work', () => {
   const findings = findingsOfProgram(759_500).join('\n');
   expect(findings).toContain('UPDATE debabafi ran twice');
