@@ -36,10 +36,11 @@ export async function keepProgress(first: Workbench): Promise<void> {
   await second.reset();
 
   await Promise.all([stepThrough(first, 'reply-lost-with-key'), stepThrough(second, 'clock-step')]);
-  for (const window of [first, second]) {
-    await window.execute('faultline.gallery.focus');
-    await expect.poll(() => chapterAfterStep(window)).toContain('2/');
-  }
+  for (const window of [first, second]) await window.execute('faultline.gallery.focus');
+  // Only the window whose write was overwritten can restore it, so both windows take a step in each round.
+  await expect
+    .poll(async () => [await chapterAfterStep(first), await chapterAfterStep(second)])
+    .toEqual([expect.stringContaining('2/'), expect.stringContaining('2/')]);
 }
 
 /** A window shows the progress of another one after a step or a change of the focus, which a headless page never loses. */
