@@ -93,6 +93,12 @@ describe('a generated program', { timeout: 600_000 }, () => {
     expect(told(trace).captions).toContainEqual(expect.stringMatching(/compute debabago.* for 98% of the total time/));
   });
 
+  it('has the slow leaf behind two nested waits in each view', () => {
+    const program = generateProgram(162_590, 'slow');
+    const { trace } = open(encode(interpret(program).spans, program.spelling));
+    expect(viewsWithout(trace, 'compute debabani')).toEqual([]);
+  });
+
   it('has its slow leaf in each view, and one step with a share', () =>
     check(({ planted, spans: [root] }, trace) => {
       if (planted === undefined || planted.spans.some(({ end }) => end > root!.end)) return [];

@@ -91,7 +91,27 @@ export function forceSlowestRows(all: Rows, choice: Choice): void {
   const minUs = Math.max(SLOW_US, explanation.summary.us * SLOW_SHARE);
   const slow = largeRows(explanation).filter(({ us }) => us > minUs);
   const spans = slow.toSorted((a, b) => b.us - a.us).map(({ span }) => span);
-  for (const row of ownRowsAt(all, spans).slice(0, MAX_SLOWEST_ROWS)) choice.force(pathTo(row).slice(-NEAREST_CALLERS));
+  const rows = ownRowsAt(all, spans);
+  const slowest = rows.slice(0, MAX_SLOWEST_ROWS);
+  const work = innermostWork(all, slowest.at(-1), rows.slice(MAX_SLOWEST_ROWS));
+  for (const row of work === undefined ? slowest : slowest.with(-1, work))
+    choice.force(pathTo(row).slice(-NEAREST_CALLERS));
+}
+
+/** Each wait for a task is longer than that task, so nested waits would displace the work that takes the time. */
+function innermostWork(
+  { explanation: { spans } }: Rows,
+  wait: Row | undefined,
+  others: readonly Row[],
+): Row | undefined {
+  if (wait === undefined || wait.call !== undefined) return undefined;
+  const depthBelowWaiter = ({ span }: Row): number => {
+    let depth = 0;
+    for (let at = span; at >= 0; at = spans.parent[at]!, depth++) if (at === spans.parent[wait.span]) return depth;
+    return 0;
+  };
+  const nested = others.filter((row) => depthBelowWaiter(row) > 1);
+  return nested.toSorted((a, b) => depthBelowWaiter(b) - depthBelowWaiter(a))[0];
 }
 
 /** A finding is near if it has a row of the lead's paths, or a call of their handlers. Another consumer is not near. */
