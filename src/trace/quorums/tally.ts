@@ -75,7 +75,10 @@ function lateEvent({ ballot, counted, counter, crossed }: Tally, member: string,
 
 /** Returns the counter's receipt of the message that the handler of a vote sent. */
 function deliveryOfVote(trace: Trace, vote: number, counter: string): number | undefined {
-  for (let i = vote + 1; i < trace.length && trace.cause[i] === trace.cause[vote]; i++) {
+  const handler = trace.cause[vote]!;
+  // Without a recorded cause, no message is known to carry the vote.
+  if (handler < 0) return undefined;
+  for (let i = vote + 1; i < trace.length && trace.cause[i] === handler; i++) {
     const outcome = trace.kind[i] === KIND.send ? trace.partner[i]! : -1;
     if (trace.kind[outcome] === KIND.deliver && nodeOf(trace, outcome) === counter) return outcome;
   }

@@ -142,6 +142,17 @@ test('builds a round from a recording that has votes but no quorum events', () =
   expect([round!.round, round!.counter, round!.need]).toEqual(['round 7', '', 0]);
 });
 
+test('an unrelated message does not make a vote late in a recording without causes', () => {
+  const trace = traceOfSteps([
+    { t: 0, node: 'a', kind: 'vote', round: 7, voter: 'a', for: 'a', granted: true },
+    { t: 1, node: 'b', kind: 'vote', round: 7, voter: 'b', for: 'a', granted: true },
+    { t: 2, node: 'a', kind: 'quorum', round: 7, have: 1, need: 1, of: 2, reached: true },
+    { t: 3, node: 'c', kind: 'send', msg: 1, to: 'a', type: 'Ping', body: {} },
+    { t: 4, node: 'a', kind: 'deliver', cause: 3, msg: 1, from: 'c', type: 'Ping' },
+  ]);
+  expect(marks(roundsOf(trace)[0]!, Infinity)).toContain('b voted');
+});
+
 describe('bundled scenarios', () => {
   const traces = bundledFiles('.scenario.yaml')
     .map(({ path }) => path)
